@@ -38,7 +38,7 @@ func New(options ...Option) (*Client, error) {
 }
 
 // Close ends the client's calls, subscriptions, mirrors, watches and placers, and waits for their goroutines.
-// Leases that were not revoked expire. The error is always nil.
+// Those of gRPC end a moment later. Leases that were not revoked expire. The error is always nil.
 func (c *Client) Close() error {
 	c.closing.Do(func() {
 		c.life.end()

@@ -35,6 +35,9 @@ func (c Committed) PoolOf(key string) string {
 
 // Commit commits a transaction at most once, however often it has to send it. After an error, the transaction has had
 // no effect, unless the error matches [ErrOutcomeUnknown]. That can also happen if ctx ends during the call.
+//
+// Each call is a new transaction, even with the same tx. So after an unknown outcome, calling it again can take effect
+// twice. Use [Client.QueryOutcome] instead.
 func (c *Client) Commit(ctx context.Context, tx *Txn) (Committed, error) {
 	txn, err := tx.encode()
 	if err != nil {

@@ -85,15 +85,16 @@ func TestCallsCarryThePresentTokenOfAProfileAndTheAnnouncedHistory(t *testing.T)
 }
 
 func TestATokenLeavesTheMachineOnlyWithTLS(t *testing.T) {
-	client := must(ordinal.New(ordinal.WithAddresses("192.0.2.1:7411"), ordinal.WithToken("secret")))
-	defer client.Close()
+	replica := start(t, new(scripted))
+	// This address is no loopback address, but leads nowhere else if the check fails.
+	client := replica.connect(t, ordinal.WithAddresses(strings.Replace(replica.address, "127.0.0.1", "0.0.0.0", 1)), ordinal.WithToken("secret"))
 	is(t, errorOf(client.Get(t.Context(), "k")), ordinal.ErrDenied)
 }
 
 func TestWrongArgumentsAreRefusedBeforeAnythingIsSent(t *testing.T) {
 	for _, option := range []ordinal.Option{
 		ordinal.WithAddresses(), ordinal.WithAddresses("http://host:1"), ordinal.WithAddresses("host"), ordinal.WithTimeout(0),
-		ordinal.WithProfile(t.TempDir()), ordinal.WithTLS(ordinal.TLSFiles{Key: "alone.pem"}),
+		ordinal.WithProfile(t.TempDir()), ordinal.WithTLS(ordinal.TLSFiles{Key: "alone.pem"}), ordinal.WithName("\xff"),
 	} {
 		is(t, errorOf(ordinal.New(option)), ordinal.ErrInvalid)
 	}
@@ -106,11 +107,16 @@ func TestWrongArgumentsAreRefusedBeforeAnythingIsSent(t *testing.T) {
 		func(tx *ordinal.Txn) { tx.SetCapacity("k", "cpu", -1) },
 		func(tx *ordinal.Txn) { tx.Allocate("k", nil, []ordinal.Demand{{}}) },
 		func(tx *ordinal.Txn) { tx.Delete("k"); tx.AtLeast(1) },
+		func(tx *ordinal.Txn) { tx.Delete("k"); tx.Label("name", "\xff") },
+		func(tx *ordinal.Txn) { tx.Delete("k"); tx.Label("\xff", "value") },
+		func(tx *ordinal.Txn) {},
 	} {
 		is(t, errorOf(commit(t, client, build)), ordinal.ErrInvalid)
 	}
 	is(t, errorOf(client.Mirror(t.Context(), "", ordinal.Through(3))), ordinal.ErrInvalid)
 	is(t, errorOf(client.WatchPools(t.Context(), "", ordinal.WithDelay(time.Minute))), ordinal.ErrInvalid)
+	is(t, errorOf(client.GrantLease(t.Context(), 10)), ordinal.ErrInvalid)
+	is(t, errorOf(replica.connect(t, ordinal.WithToken("two\nlines")).Delete(t.Context(), "k")), ordinal.ErrDenied)
 	equal(t, replica.numbers(), nil)
 }
 
@@ -139,4 +145,34 @@ func TestCloseEndsEverythingAndLeavesNoGoroutine(t *testing.T) {
 	eventually(func() bool { return runtime.NumGoroutine() <= before })
 	stacks := make([]byte, 1<<20)
 	equal(t, strings.Contains(string(stacks[:runtime.Stack(stacks, true)]), "(*lifetime).spawn"), false)
+}
+
+func TestATransactionWhoseReadHasFailedDoesNotCommit(t *testing.T) {
+	replica := start(t, new(scripted)) // It serves no reads.
+	client := replica.connect(t)
+	for _, read := range []func(*ordinal.Txn){
+		func(tx *ordinal.Txn) { tx.Get(t.Context(), "k") },
+		func(tx *ordinal.Txn) { tx.Delete("k"); tx.Get(t.Context(), "k") },
+		func(tx *ordinal.Txn) {
+			for range tx.Scan(t.Context(), ordinal.Range{}) {
+			}
+		},
+	} {
+		_, err := client.Transact(t.Context(), func(tx *ordinal.Txn) error { read(tx); tx.Put("k", nil); return nil })
+		equal(t, verdictOf(err), "failed")
+	}
+	equal(t, replica.numbers(), nil)
+}
+
+func TestAServerWithoutTheCallIsTakenForAWrongPort(t *testing.T) {
+	err := errorOf(start(t, new(scripted)).connect(t).Get(t.Context(), "k"))
+	equal(t, strings.Contains(err.Error(), "port for clients"), true)
+}
+
+func TestTransactReturnsAnyErrorOfItsBodyAtOnce(t *testing.T) {
+	client := start(t, new(scripted)).connect(t)
+	for _, want := range []error{ordinal.ErrConflict, ordinal.ErrNotRetained} {
+		errs := []error{want, errors.New("the body has run again")}
+		is(t, errorOf(client.Transact(t.Context(), func(*ordinal.Txn) (err error) { err, errs = errs[0], errs[1:]; return })), want)
+	}
 }

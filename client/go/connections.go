@@ -1,8 +1,11 @@
 package ordinal
 
 import (
+	"context"
 	"crypto/tls"
+	"net"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"google.golang.org/grpc"
@@ -12,17 +15,33 @@ import (
 	"google.golang.org/grpc/keepalive"
 )
 
-const messageBytesMax = 32 << 20
+const (
+	messageBytesMax = 32 << 20
+	closeGrace      = 100 * time.Millisecond
+)
 
 type connection struct {
 	*grpc.ClientConn
 	address string
 	users   int
+	socket  atomic.Pointer[net.Conn] // It is the newest one.
+}
+
+// close breaks the socket if it must. Otherwise, gRPC waits until a silent replica has read all that is queued for it.
+func (c *connection) close() {
+	timer := time.AfterFunc(closeGrace, func() {
+		if socket := c.socket.Load(); socket != nil {
+			(*socket).Close()
+		}
+	})
+	defer timer.Stop()
+	c.Close()
 }
 
 // connections holds one connection to each replica in use. A retired one stays open until its calls have ended.
 type connections struct {
-	tls func() (*tls.Config, error)
+	tls        func() (*tls.Config, error)
+	openSocket func(ctx context.Context, network, address string) (net.Conn, error)
 
 	mu     sync.Mutex
 	active map[string]*connection
@@ -30,7 +49,7 @@ type connections struct {
 }
 
 func newConnections(tls func() (*tls.Config, error)) *connections {
-	return &connections{tls: tls, active: map[string]*connection{}, open: map[*connection]bool{}}
+	return &connections{tls: tls, openSocket: new(net.Dialer).DialContext, active: map[string]*connection{}, open: map[*connection]bool{}}
 }
 
 // acquire returns a connection, which the caller must release.
@@ -42,11 +61,10 @@ func (c *connections) acquire(address string) (*connection, error) {
 	}
 	conn := c.active[address]
 	if conn == nil {
-		channel, err := c.dial(address)
-		if err != nil {
+		var err error
+		if conn, err = c.dial(address); err != nil {
 			return nil, err
 		}
-		conn = &connection{ClientConn: channel, address: address}
 		c.active[address], c.open[conn] = conn, true
 	}
 	conn.users++
@@ -81,7 +99,7 @@ func (c *connections) isActive(conn *connection) bool {
 func (c *connections) closeIfUnused(conn *connection) {
 	if conn.users == 0 && c.open[conn] && c.active[conn.address] != conn {
 		delete(c.open, conn)
-		conn.Close()
+		conn.close()
 	}
 }
 
@@ -89,12 +107,12 @@ func (c *connections) close() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for conn := range c.open {
-		conn.Close()
+		conn.close()
 	}
 	c.active, c.open = nil, nil
 }
 
-func (c *connections) dial(address string) (*grpc.ClientConn, error) {
+func (c *connections) dial(address string) (*connection, error) {
 	transport := insecure.NewCredentials()
 	if c.tls != nil {
 		config, err := c.tls()
@@ -103,10 +121,17 @@ func (c *connections) dial(address string) (*grpc.ClientConn, error) {
 		}
 		transport = credentials.NewTLS(config)
 	}
+	conn := &connection{address: address}
 	// With passthrough, each reconnection resolves the name again.
 	channel, err := grpc.NewClient("passthrough:///"+address,
 		grpc.WithTransportCredentials(transport),
-		grpc.WithNoProxy(),
+		grpc.WithContextDialer(func(ctx context.Context, address string) (net.Conn, error) {
+			socket, err := c.openSocket(ctx, "tcp", address)
+			if err == nil {
+				conn.socket.Store(&socket)
+			}
+			return socket, err
+		}),
 		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(messageBytesMax)),
 		grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: 10 * time.Second, Timeout: 10 * time.Second}),
 		grpc.WithConnectParams(grpc.ConnectParams{
@@ -116,5 +141,6 @@ func (c *connections) dial(address string) (*grpc.ClientConn, error) {
 	if err != nil {
 		return nil, invalid("cannot connect to %s: %v", address, err)
 	}
-	return channel, nil
+	conn.ClientConn = channel
+	return conn, nil
 }

@@ -29,7 +29,8 @@ var (
 	ErrClosed = errors.New("ordinal: already closed")
 )
 
-// An Error is a failure that is neither a refusal nor an unknown outcome.
+// An Error is any failure of this package other than a [RefusedError] or an [OutcomeUnknownError].
+// A rare one matches none of the kinds.
 type Error struct {
 	// Reason is the store's name for the error, such as "LIMIT_EXCEEDED". It is empty if the store gave none.
 	Reason string

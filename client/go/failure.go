@@ -2,6 +2,7 @@ package ordinal
 
 import (
 	"cmp"
+	"strings"
 	"time"
 
 	"google.golang.org/genproto/googleapis/rpc/errdetails"
@@ -101,8 +102,28 @@ func (f *failure) kind() error {
 	return nil
 }
 
+// advice returns the end of a message about a connection that has failed. Only gRPC's text tells the causes apart.
+func (f *failure) advice(hasTLS bool) string {
+	switch {
+	case f.code != codes.Unavailable || f.reason != "":
+		return ""
+	case strings.Contains(f.text, "while dialing"):
+		return "; check the addresses, and that the store runs"
+	case strings.Contains(f.text, "unknown authority"):
+		return "; name the store's certificate authority in ORDINAL_TLS_CA or TLSFiles.CA"
+	case strings.Contains(f.text, "not look like a TLS handshake"):
+		return "; the store does not seem to use TLS"
+	case !hasTLS:
+		return "; if the store uses TLS, set ORDINAL_TLS_CERT, or use WithTLS"
+	}
+	return ""
+}
+
 // err returns the error for a failure that is not retried.
 func (f *failure) err() error {
+	if f.code == codes.Unimplemented && f.reason == "" {
+		return errorOf(nil, "%s; check that the address has a replica's port for clients", f.text)
+	}
 	if f.reason != "CONFLICT" && f.reason != "VIOLATION" {
 		return &Error{Reason: f.reason, Message: f.text, kind: f.kind()}
 	}

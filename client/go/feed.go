@@ -30,6 +30,7 @@ type feed struct {
 	silenceLimit time.Duration
 	pauses       backoff
 	failures     int
+	wasServed    bool
 
 	mu     sync.Mutex
 	at     *position // Without one, the next stream begins with the state.
@@ -108,7 +109,7 @@ func (f *feed) read(stream *stream, decoder *decoder, deliver func(event) bool) 
 			if stream.ctx.Err() != nil {
 				return stream.ctx.Err()
 			}
-			f.failures, f.pauses = 0, resumePauses
+			f.failures, f.pauses, f.wasServed = 0, resumePauses, true
 			f.update(func() { f.at = &event.at })
 			if !deliver(event) || f.isComplete() {
 				return errStopped
@@ -120,7 +121,11 @@ func (f *feed) read(stream *stream, decoder *decoder, deliver func(event) bool) 
 // recover prepares the next stream, or returns the error if a retry does not help.
 func (f *feed) recover(address string, ended error) error {
 	failed := failureOf(ended)
+	// The source of the token, or a file that is being renewed, may work again soon.
+	lacksCredentials := f.wasServed && errors.Is(ended, ErrDenied)
 	switch {
+	case lacksCredentials:
+		failed = &failure{code: codes.Unauthenticated, text: ended.Error()}
 	case failed == nil:
 		return ended
 	case ended == errSilent:
@@ -136,6 +141,9 @@ func (f *feed) recover(address string, ended error) error {
 	})
 	if f.failures++; f.failures == failuresBeforeWarning {
 		f.replicas.log.Warn("ordinal: a stream cannot resume, and keeps trying", "replica", address, "error", failed.text)
+	}
+	if lacksCredentials {
+		return nil // The replica is not to blame.
 	}
 	return f.replicas.recover(address, failed, previous)
 }

@@ -31,6 +31,7 @@ func AndPrefix(prefix string) FollowOption {
 }
 
 // KeysOnly leaves values and counters out of a subscription or a mirror. Pools and allocations stay.
+// Transactions on such a mirror read from the store.
 func KeysOnly() FollowOption {
 	return FollowOption{"KeysOnly", func(s *scope) { s.keysOnly = true }}
 }

@@ -2,7 +2,9 @@ package ordinal_test
 
 import (
 	"context"
+	"errors"
 	"slices"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -118,4 +120,39 @@ func TestAWatchTellsWhichPoolsHaveChanged(t *testing.T) {
 	now := must(watch.View())
 	equal(t, slices.Collect(now.ChangedSince(old)), []string{"node/0", "node/1", "node/3"})
 	equal(t, []int64{old.At(0).Free("cpu"), now.At(1).Free("cpu")}, []int64{4, 1})
+}
+
+func TestAMirrorOutlastsATokenThatIsMissingForAWhile(t *testing.T) {
+	replica := start(t, &scripted{replies: []string{"state { order: 1 last: true }", lost, "records { records { order: 2 } }"}})
+	var failures atomic.Int32
+	client := replica.connect(t, ordinal.WithTokenSource(func() (token string, err error) {
+		replica.locked(func() {
+			if len(replica.subscribed) > 0 && failures.Add(1) <= 3 {
+				err = errors.New("not now")
+			}
+		})
+		return "token", err
+	}))
+	check(must(client.Mirror(t.Context(), "")).WaitFor(t.Context(), 2))
+
+	failures.Store(-1000)
+	is(t, errorOf(client.Mirror(t.Context(), "")), ordinal.ErrDenied)
+}
+
+func TestAppendingToAMirroredValueChangesNoOtherResult(t *testing.T) {
+	replica := start(t, &scripted{replies: []string{"state { order: 1 rows { key: 'k' value: 'a' } last: true }"}})
+	view := must(must(replica.connect(t).Mirror(t.Context(), "")).View())
+	first, second := append(must(view.Get(t.Context(), "k")).Value, '1'), append(must(view.Get(t.Context(), "k")).Value, '2')
+	equal(t, string(first)+string(second), "a1a2")
+}
+
+func TestATransactionOnAMirrorOfKeysReadsTheValues(t *testing.T) {
+	ctx, client := connect(t)
+	must(client.Put(ctx, "list", []byte("a")))
+	must(must(client.Mirror(ctx, "list", ordinal.KeysOnly())).Transact(ctx, func(tx *ordinal.Txn) error {
+		row, err := tx.Get(ctx, "list")
+		tx.Put("list", append(row.Value, 'b'))
+		return err
+	}))
+	equal(t, string(must(client.Get(ctx, "list")).Value), "ab")
 }

@@ -34,8 +34,8 @@ type Lease struct {
 
 // GrantLease returns a lease that ends ttl after its last renewal. The context covers only the grant.
 func (c *Client) GrantLease(ctx context.Context, ttl time.Duration) (*Lease, error) {
-	if err := checkTTL(ttl); err != nil {
-		return nil, err
+	if ttl < time.Millisecond {
+		return nil, invalid("the lease's time to live is %v; give a duration such as 10*time.Second", ttl)
 	}
 	lease := &Lease{client: c, id: LeaseID(randomID()), ttl: ttl}
 	request := &pb.LeaseGrantRequest{Lease: proto.Uint64(uint64(lease.id)), TtlMillis: millis(ttl)}
@@ -66,7 +66,7 @@ func (l *Lease) IsHeld() bool {
 	return l.held.Err() == nil
 }
 
-// Lost is closed when the lease is no longer certain to be alive.
+// Lost is closed when the lease is no longer certain to be alive. The client then stops renewing it, so its rows go.
 func (l *Lease) Lost() <-chan struct{} { return l.held.Done() }
 
 // Revoke ends the lease: the store deletes its rows and releases its claims. After an error, the lease expires.
@@ -96,8 +96,8 @@ func (l *Lease) keepAlive() {
 			l.heldUntil = sent.Add(l.ttl)
 			l.mu.Unlock()
 		case !errors.Is(err, ErrUnavailable):
-			l.client.replicas.log.Warn("ordinal: a lease cannot be renewed", "lease", l.id, "error", err)
-			return
+			l.client.replicas.log.Warn("ordinal: a lease cannot be renewed, and keeps trying", "lease", l.id, "error", err)
+			l.client.life.sleep(l.held, min(interval/2, time.Until(l.heldUntil)))
 		}
 		limit = max(interval, 2*time.Since(sent))
 	}

@@ -46,10 +46,12 @@ func (m *Mirror) View() (MirrorView, error) {
 	if f.end != nil {
 		return MirrorView{}, f.end
 	}
-	return MirrorView{&Snapshot{replicas: f.client.replicas, at: f.at, mirrored: m.ranges, rows: m.rows}, f.outdated.next()}, nil
+	snapshot := &Snapshot{replicas: f.client.replicas, at: f.at, mirrored: m.ranges, rows: m.rows, keysOnly: f.feed.scope.keysOnly}
+	return MirrorView{snapshot, f.outdated.next()}, nil
 }
 
-// WaitFor waits until the mirror has reached an order ID, such as that of a commit. It fails during an [Mirror.Outage].
+// WaitFor waits until the mirror has reached an order ID, such as that of a commit. During an outage, it
+// fails like [Mirror.Outage].
 func (m *Mirror) WaitFor(ctx context.Context, order OrderID) error {
 	return m.follower.waitFor(ctx, order)
 }

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode/utf8"
 )
 
 const (
@@ -102,6 +103,9 @@ func (c config) check() error {
 	}
 	if c.timeout <= 0 || c.timeout > timeoutMax {
 		return invalid("the timeout is %v; give more than 0, and at most %v", c.timeout, timeoutMax)
+	}
+	if !utf8.ValidString(c.name) {
+		return invalid("the name is %q; give valid UTF-8", c.name)
 	}
 	if c.tls == nil {
 		return nil

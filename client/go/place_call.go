@@ -262,7 +262,7 @@ func (c *placeCall) retryLater(state callState, now time.Time) {
 func (c *placeCall) failAsExisting(key string) { c.fail(errorOf(ErrExists, "%s exists already", key)) }
 
 func (c *placeCall) failAsFull() {
-	shortage := fmt.Sprintf("no machine has %s free for %s", c.tasks[0].size, c.tasks[0].Key)
+	shortage := fmt.Sprintf("no machine has %s free for %s", need(c.tasks[0].size), c.tasks[0].Key)
 	if len(c.tasks) > 1 {
 		shortage = fmt.Sprintf("the machines lack free capacity or names for all %d tasks", len(c.tasks))
 	}

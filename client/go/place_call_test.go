@@ -1,6 +1,7 @@
 package ordinal
 
 import (
+	"context"
 	"testing"
 	"time"
 )
@@ -79,5 +80,27 @@ func TestTheEndOfItsOwnLeaseOnlyPausesAReservation(t *testing.T) {
 	call.refused(call.plan(chooser, nil, callStart), &Refusal{Kind: LeaseEnded, Lease: 8}, 1, callStart)
 	if call.isOver() || call.state != paused || call.checkReservation(chooser.machines, true) {
 		t.Errorf("got the state %d and the error %v; want a pause without the lease", call.state, call.err)
+	}
+}
+
+// The race detector makes this test fail.
+func TestAPlacerPlansWhileItsWatchMovesThePool(t *testing.T) {
+	pool := parsePool("b", "cpu=0/4")
+	planned := make(chan Pool)
+	go func() { planned <- pool.with(terms{{"cpu", 1}}, true) }()
+	changePools([]Pool{parsePool("a", "cpu=0/4"), pool}, []poolChange{{"b", pool}})
+	if reserved := (<-planned).Reserved("cpu"); reserved != 1 {
+		t.Errorf("got %d reserved, want 1", reserved)
+	}
+}
+
+func TestARefusalDoesNotUseATaskWhoseCallerHasReturned(t *testing.T) {
+	writes := new(Writes)
+	writes.RequireLease(1)
+	ticket := &ticket{call: waitingCall(t, []Task{{Key: "task", Size: Amounts{"cpu": 1}, Writes: writes}}, ReserveUnder("r/"))}
+	ticket.withdraw(context.Canceled)
+	ticket.refused(&placeAttempt{reserving, [][]string{{"a"}}}, &Refusal{Kind: LeaseEnded, Lease: 1}, 1)
+	if _, err := ticket.result(); err != context.Canceled {
+		t.Errorf("got %v, want the withdrawal", err)
 	}
 }

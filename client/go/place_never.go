@@ -43,17 +43,17 @@ func neverForSize(size terms, tasks []task, machines []Pool, known obstacles) st
 			return ""
 		}
 	}
-	need := fmt.Sprintf("%s needs %s", large[0].Key, size)
+	needs := fmt.Sprintf("%s needs %s", large[0].Key, need(size))
 	if len(large) > 1 {
-		need = fmt.Sprintf("%d tasks need at least %s each", len(large), size)
+		needs = fmt.Sprintf("%d tasks need at least %s each", len(large), need(size))
 	}
 	switch unknown := unknownDimensions(size, machines); {
 	case len(machines) == 0:
-		return need + ", but the placer's prefixes have no pool"
+		return needs + ", but the placer's prefixes have no pool"
 	case len(unknown) > 0:
-		return need + ", but no machine has any " + strings.Join(unknown, " or ")
+		return needs + ", but no machine has any " + strings.Join(unknown, " or ")
 	}
-	return fmt.Sprintf("%s, but the eligible machines (%d of %d) have capacity for %d", need, eligible, len(machines), places)
+	return fmt.Sprintf("%s, but the eligible machines (%d of %d) have capacity for %d", needs, eligible, len(machines), places)
 }
 
 func unknownDimensions(size terms, machines []Pool) (unknown []string) {

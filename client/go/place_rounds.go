@@ -161,23 +161,25 @@ func (r *rounds) commit(ctx context.Context, batch []batchEntry) OrderID {
 		if refusal := committed.Groups[index].Refusal; refusal == nil {
 			entry.call.accepted(entry.attempt, committed)
 		} else {
-			entry.unplaced()
-			entry.call.refused(entry.attempt, refusal, committed.Order, time.Now())
+			entry.refused(entry.attempt, refusal, committed.Order)
 		}
 	}
 	return committed.Order
 }
 
 func (r *rounds) failed(ctx context.Context, batch []batchEntry, err error) OrderID {
-	isUnknown := errors.Is(err, ErrOutcomeUnknown)
-	if !isUnknown {
+	var unknown *OutcomeUnknownError
+	isUnknown := errors.As(err, &unknown)
+	if isUnknown {
+		err = mayBePlaced(unknown.cause) // QueryOutcome would report a commit even if the batch has refused this call.
+	} else {
 		for _, entry := range batch {
 			entry.unplaced()
 		}
 	}
 	if refused := (*RefusedError)(nil); errors.As(err, &refused) && len(refused.Refusals) == len(batch) {
 		for index, entry := range batch {
-			entry.call.refused(entry.attempt, &refused.Refusals[index], refused.Order, time.Now())
+			entry.refused(entry.attempt, &refused.Refusals[index], refused.Order)
 		}
 		return refused.Order
 	}

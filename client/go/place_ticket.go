@@ -37,8 +37,14 @@ func (t *ticket) await(ctx context.Context, wake func()) (Placement, error) {
 	case <-t.done:
 		return t.result()
 	case <-time.After(outcomeGrace):
-		return Placement{}, &Error{Message: "the tasks may have been placed: " + ctx.Err().Error(), kind: ErrOutcomeUnknown, cause: ctx.Err()}
+		err := mayBePlaced(ctx.Err())
+		err.cause = ctx.Err()
+		return Placement{}, err
 	}
+}
+
+func mayBePlaced(why error) *Error {
+	return errorOf(ErrOutcomeUnknown, "the tasks may have been placed (%v); repeat the call to find out", why)
 }
 
 func (t *ticket) result() (Placement, error) {
@@ -79,6 +85,11 @@ func (t *ticket) unplaced() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.mayPlace = false
+}
+
+func (t *ticket) refused(attempt *placeAttempt, refusal *Refusal, order OrderID) {
+	t.unplaced()
+	t.ifWanted(func() { t.call.refused(attempt, refusal, order, time.Now()) })
 }
 
 func (t *ticket) isOver() bool {

@@ -49,8 +49,10 @@ func (c *Client) Placer(ctx context.Context, prefix string, options ...FollowOpt
 // Place creates the task's row on a machine that has its size free. To place many tasks, call it from many goroutines.
 //
 // The error matches [ErrNoCapacity], [ErrNeverFits] or [ErrExists] if the task was not placed for that reason, and
-// [ErrRefused] if one of its Writes has failed. It is always safe to repeat the call, even after
-// [ErrOutcomeUnknown], because a task is placed only if its row does not exist.
+// [ErrRefused] if one of its Writes has failed. An outage that lasts for the client's timeout ends even a waiting call.
+//
+// After [ErrOutcomeUnknown], repeat the call: a task is placed only if its row does not exist. If the first call has
+// placed it, you get [ErrExists], and [Row.Allocations] has its machine. [Client.QueryOutcome] does not apply.
 //
 // The end of ctx withdraws the call and its reservation. If the task is being placed at that moment, Place waits up to
 // a second for the outcome.

@@ -79,6 +79,7 @@ func TestAnErrorNamesTheBottleneck(t *testing.T) {
 		"the demands list none":                              pair(ordinal.Task{Size: cpu(1), OnMachine: noNames}),
 		"3 tasks need at least cpu=3 each":                   {task("task/1", 4), task("task/2", 3), task("task/3", 3)},
 		"the eligible machines (1 of 2) have capacity for 0": {taskOn("node/2", "task/1", 5)},
+		"task/1 needs a place, but":                          {taskOn("node/3", "task/1", 0)},
 		"no machine has any cpus":                            {{Key: "task/1", Size: ordinal.Amounts{"cpus": 1}}},
 	} {
 		err := errorOf(placer.PlaceGang(ctx, tasks, ordinal.WaitUpTo(patience)))
@@ -86,6 +87,7 @@ func TestAnErrorNamesTheBottleneck(t *testing.T) {
 	}
 	err := errorOf(placer.Place(ctx, taskOn("node/1", "task/1", 1)))
 	says(t, err, ordinal.ErrNoCapacity, "(machines: 2, closed: 1, reserved: 0)")
+	says(t, errorOf(placer.Place(ctx, taskOn("node/1", "task/1", 0))), ordinal.ErrNoCapacity, "no machine has a place free")
 	elsewhere := must(client.Placer(ctx, "host/"))
 	says(t, errorOf(elsewhere.Place(ctx, task("task/1", 1))), ordinal.ErrNeverFits, "prefixes have no pool")
 }
@@ -255,6 +257,15 @@ func TestACancelledPlacementOnItsWayIsUnknown(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	go func() { <-replica.hanging; cancel() }()
 	is(t, errorOf(placer.Place(ctx, task("task/1", 1))), ordinal.ErrOutcomeUnknown)
+}
+
+func TestAnUnknownPlacementDoesNotOfferTheOutcomeOfItsBatch(t *testing.T) {
+	replica := start(t, &scripted{failures: []string{lost, "SESSION_UNKNOWN"}, replies: []string{
+		"pools { order: 1 definitions { key: 'node/1' dimensions: 'cpu' capacities: 8 } uses: [0, 0, 0] }",
+	}})
+	err := errorOf(must(replica.connect(t).Placer(t.Context(), "node/")).Place(t.Context(), task("task/1", 1)))
+	says(t, err, ordinal.ErrOutcomeUnknown, "repeat the call")
+	equal(t, errors.As(err, new(*ordinal.OutcomeUnknownError)), false)
 }
 
 func TestCompetingPlacersFillTheMachinesExactly(t *testing.T) {

@@ -22,8 +22,8 @@ type poolShape struct {
 	reserved   []int64 // It is empty without a reservation.
 	isClosed   bool
 	isName     bool
-	// Where changePools has last found the pool. Nothing else may use it, because views share a shape.
-	lastIndex int
+	// Where changePools has last found the pool. It is a pointer, because other goroutines copy the shape meanwhile.
+	lastIndex *int
 }
 
 var noShape poolShape
@@ -135,7 +135,7 @@ func (s *poolShape) equal(other *poolShape) bool {
 
 // parsePool reads the value of a pool's row, which Effect.is_pool in record.proto describes.
 func parsePool(key, text string) Pool {
-	shape := &poolShape{key: key}
+	shape := &poolShape{key: key, lastIndex: new(int)}
 	pool := Pool{shape: shape}
 	for word := range strings.FieldsSeq(text) {
 		if name, numbers, ok := strings.Cut(word, "="); ok {

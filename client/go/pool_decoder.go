@@ -66,6 +66,7 @@ func (d *poolDecoder) define(definition *pb.PoolDefinition) {
 			reserved:   signed(definition.GetReserved()),
 			isClosed:   definition.GetClosed(),
 			isName:     definition.GetExclusive(),
+			lastIndex:  new(int),
 		}
 	}
 }

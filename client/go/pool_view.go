@@ -95,12 +95,12 @@ func changePools(pools []Pool, changes []poolChange) []Pool {
 
 // replacePool reports whether the list has the pool's key. Most changes keep the shape and the index, and need no search.
 func replacePool(pools []Pool, pool Pool) (isListed bool) {
-	index := pool.shape.lastIndex
+	index := *pool.shape.lastIndex
 	if index >= len(pools) || pools[index].shape != pool.shape {
 		if index, isListed = findPool(pools, pool.Key()); !isListed {
 			return false
 		}
-		pool.shape.lastIndex = index
+		*pool.shape.lastIndex = index
 	}
 	pools[index] = pool
 	return true

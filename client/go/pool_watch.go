@@ -47,7 +47,7 @@ func (w *PoolWatch) View() (PoolView, error) {
 }
 
 // WaitFor waits until the watch has reached an order ID. That of one of this client's own commits or refusals arrives
-// without the watch's delay. It fails during an [PoolWatch.Outage].
+// without the watch's delay. During an outage, it fails like [PoolWatch.Outage].
 func (w *PoolWatch) WaitFor(ctx context.Context, order OrderID) error {
 	w.follower.feed.followClient()
 	return w.follower.waitFor(ctx, order)

@@ -72,7 +72,10 @@ func (r *replicas) begin(ctx context.Context, address, history string) (context.
 		if err != nil {
 			return nil, nil, &Error{Message: "cannot get the token: " + err.Error(), kind: ErrDenied, cause: err}
 		}
-		headers.Set("authorization", "Bearer "+strings.TrimSpace(token))
+		if token = strings.TrimSpace(token); strings.ContainsFunc(token, func(c rune) bool { return c < ' ' || c > '~' }) {
+			return nil, nil, denied("the token has a line break, or another character that is not printable ASCII; give only the token")
+		}
+		headers.Set("authorization", "Bearer "+token)
 	}
 	conn, err := r.conns.acquire(address)
 	return metadata.NewOutgoingContext(ctx, headers), conn, err
@@ -149,7 +152,7 @@ func (r *replicas) unavailable(last *failure, cause error) error {
 	err := errorOf(ErrUnavailable, "the store at %s, %s, has not served the request in time", strings.Join(r.route.known, ","), security)
 	err.cause = cause
 	if last != nil {
-		err.Reason, err.Message = last.reason, err.Message+": "+last.text
+		err.Reason, err.Message = last.reason, err.Message+": "+last.text+last.advice(r.tls != nil)
 	}
 	return err
 }

@@ -1,6 +1,10 @@
 package ordinal
 
-import pb "example.com/ordinal/internal/storepb"
+import (
+	"slices"
+
+	pb "example.com/ordinal/internal/storepb"
+)
 
 // An OrderID is the position of a commit in the store's journal. The first commit has 1.
 type OrderID uint64
@@ -41,7 +45,7 @@ type Counter struct{ Value, Low, High int64 }
 // A Record is a committed transaction.
 type Record struct {
 	Order OrderID
-	// Changes has the new row of each changed key, ascending by key. A deleted row does not [Row.Exists].
+	// Changes has the new row of each changed key, ascending by key. [Row.Exists] is false for a deleted row.
 	Changes []Row
 	// Labels has those of [Txn.Label].
 	Labels map[string]string
@@ -60,7 +64,7 @@ type content interface {
 func decodeContent(from content, modifiedAt uint64) Row {
 	row := Row{
 		Key:         string(from.GetKey()),
-		Value:       from.GetValue(),
+		Value:       slices.Clip(from.GetValue()), // An append must not write into what views share.
 		Allocations: mapped(from.GetAllocations(), decodeAllocation),
 		Lease:       LeaseID(max(0, from.GetLease())),
 		ModifiedAt:  OrderID(modifiedAt),

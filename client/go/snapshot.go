@@ -23,6 +23,7 @@ type Snapshot struct {
 	// The view of a mirror has the rows of these ranges in memory.
 	mirrored []Range
 	rows     tree.Map[Row]
+	keysOnly bool
 }
 
 // Snapshot returns the current state, which has every commit that was acknowledged before the call.
@@ -47,12 +48,19 @@ func (c *Client) lazySnapshot() *Snapshot { return &Snapshot{replicas: c.replica
 
 // Order returns the order ID of the last commit that the snapshot includes.
 func (s *Snapshot) Order() OrderID {
-	at, _ := s.position()
-	return at.order
+	if s.at == nil {
+		return 0
+	}
+	return s.at.order
 }
 
 // Begin returns a transaction that reads from this snapshot. Pass it to [Client.Commit].
-func (s *Snapshot) Begin() *Txn { return &Txn{snapshot: s} }
+func (s *Snapshot) Begin() *Txn {
+	if s.keysOnly { // The commit would validate values that the transaction has never seen.
+		s = &Snapshot{replicas: s.replicas, at: s.at}
+	}
+	return &Txn{snapshot: s}
+}
 
 // Get reads one key. A missing key is no error: see [Row.Exists].
 func (s *Snapshot) Get(ctx context.Context, key string) (Row, error) {
@@ -99,13 +107,6 @@ func (s *Snapshot) Scan(ctx context.Context, keys Range) iter.Seq2[Row, error] {
 
 func (s *Snapshot) isMirrored(keys Range) bool {
 	return slices.ContainsFunc(s.mirrored, func(mirrored Range) bool { return mirrored.covers(keys) })
-}
-
-func (s *Snapshot) position() (at position, isFixed bool) {
-	if s.at == nil {
-		return position{}, false
-	}
-	return *s.at, true
 }
 
 // fix gives a lazy snapshot its position.

@@ -1,6 +1,7 @@
 package ordinal
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"time"
@@ -63,6 +64,7 @@ type patience struct {
 const waitMax = 366 * 24 * time.Hour
 
 // WaitUpTo waits for capacity, for at most a year. The oldest call gets the first chance.
+// It does not wait for new machines: see [ErrNeverFits].
 func WaitUpTo(wait time.Duration) PlaceOption { return func(p *patience) { p.wait = wait } }
 
 // ReserveUnder reserves the machines that are closest to fitting, so that no scheduler can overtake the tasks there.
@@ -112,6 +114,9 @@ func checkTasks(tasks []Task) ([]task, error) {
 	}
 	return checked, nil
 }
+
+// need describes a size for a message.
+func need(size terms) string { return cmp.Or(size.String(), "a place") }
 
 func (t *task) allows(machine string) bool { return t.Where == nil || t.Where(machine) }
 

@@ -24,7 +24,14 @@ func (c *Client) Transact(ctx context.Context, body func(tx *Txn) error) (Commit
 			}
 		}
 		began, tx := time.Now(), snapshot.Begin()
-		committed, err := c.runOnce(ctx, tx, body)
+		err := tx.run(body)
+		if err != nil && !isOutdated(tx.err) { // The error is the body's own, whatever it matches.
+			return Committed{}, err
+		}
+		var committed Committed
+		if err == nil {
+			committed, err = c.finish(ctx, tx)
+		}
 		pause := pauses.next()
 		if !isOutdated(err) || time.Until(deadline) <= pause {
 			return committed, err
@@ -38,10 +45,8 @@ func (c *Client) Transact(ctx context.Context, body func(tx *Txn) error) (Commit
 	}
 }
 
-func (c *Client) runOnce(ctx context.Context, tx *Txn, body func(*Txn) error) (Committed, error) {
-	if err := tx.run(body); err != nil {
-		return Committed{}, err
-	}
+// finish commits a transaction whose body has run, if it has something to commit.
+func (c *Client) finish(ctx context.Context, tx *Txn) (Committed, error) {
 	// A turn for a key that stays as it is would only delay others.
 	c.hot.forget(func(key string) bool { return tx.readKeys[key] && !tx.affects(key) })
 	if !tx.isReadOnly() {

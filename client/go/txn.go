@@ -5,6 +5,7 @@ import (
 	"iter"
 	"maps"
 	"slices"
+	"unicode/utf8"
 
 	"google.golang.org/protobuf/proto"
 
@@ -16,6 +17,7 @@ import (
 //
 // The zero Txn is ready for writes and guards. To read, use [Client.Transact] or [Snapshot.Begin]. A transaction
 // cannot read a key that it has written. One of several candidate pools reads as it was before the transaction.
+// After a read has failed, a commit fails with that error.
 type Txn struct {
 	Writes
 	snapshot   *Snapshot
@@ -47,9 +49,12 @@ func (t *Txn) AtLeast(groups int) {
 	t.atLeast = groups
 }
 
-// Label adds metadata to the transaction's [Record].
+// Label adds metadata to the transaction's [Record]. The name and the value must be UTF-8.
 func (t *Txn) Label(name, value string) {
 	t.mustBeOpen()
+	if !utf8.ValidString(name) || !utf8.ValidString(value) {
+		t.fail(invalid("the label %q has the value %q; give both as valid UTF-8", name, value))
+	}
 	if t.labels == nil {
 		t.labels = map[string]string{}
 	}
@@ -71,7 +76,8 @@ func (t *Txn) Get(ctx context.Context, key string) (Row, error) {
 }
 
 // GetAll is like [Snapshot.GetAll]. The transaction conflicts with a later change of any of the keys.
-func (t *Txn) GetAll(ctx context.Context, keys ...string) (map[string]Row, error) {
+func (t *Txn) GetAll(ctx context.Context, keys ...string) (_ map[string]Row, err error) {
+	defer func() { t.fail(err) }() // A caller who ignores the error would take the keys for missing.
 	for _, key := range keys {
 		if err := t.checkReadable(only(key)); err != nil {
 			return nil, err
@@ -101,6 +107,7 @@ func (t *Txn) GetAll(ctx context.Context, keys ...string) (map[string]Row, error
 func (t *Txn) Scan(ctx context.Context, keys Range) iter.Seq2[Row, error] {
 	return func(yield func(Row, error) bool) {
 		if err := t.checkReadable(keys); err != nil {
+			t.fail(err)
 			yield(Row{}, err)
 			return
 		}
@@ -112,7 +119,7 @@ func (t *Txn) Scan(ctx context.Context, keys Range) iter.Seq2[Row, error] {
 			if err == nil {
 				err = before.checkRow(row)
 			}
-			if !yield(row, err) || err != nil {
+			if t.fail(err); !yield(row, err) || err != nil {
 				return
 			}
 		}
@@ -137,10 +144,7 @@ func (t *Txn) encode() (*pb.Transaction, error) {
 	txn := new(pb.Transaction)
 	hasRead := len(t.readKeys) > 0 || len(t.readRanges) > 0
 	if hasRead {
-		at, isFixed := t.snapshot.position()
-		if !isFixed {
-			return nil, invalid("a read of this transaction has failed; return its error")
-		}
+		at := *t.snapshot.at
 		txn.ReadOrder, txn.History = proto.Uint64(uint64(at.order)), &at.history
 	}
 	if hasRead || !t.isEmpty() {
@@ -150,6 +154,9 @@ func (t *Txn) encode() (*pb.Transaction, error) {
 		txn.Groups = []*pb.Group{t.ownGroup()}
 	}
 	txn.Groups = append(txn.Groups, t.groups...)
+	if len(txn.Groups) == 0 {
+		return nil, invalid("the transaction is empty; add a write or a guard")
+	}
 	if t.atLeast > 0 {
 		txn.Policy, txn.AtLeast = pb.Policy_AT_LEAST.Enum(), proto.Uint32(uint32(t.atLeast))
 	}

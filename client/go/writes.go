@@ -36,15 +36,11 @@ func WithLease(lease LeaseID) PutOption {
 func WithTTL(ttl time.Duration) PutOption {
 	return func(put *pb.Put) error {
 		put.Tenure = &pb.Put_TtlMillis{TtlMillis: *millis(ttl)}
-		return checkTTL(ttl)
+		if ttl <= 0 {
+			return invalid("the time to live is %v; give more than 0", ttl)
+		}
+		return nil
 	}
-}
-
-func checkTTL(ttl time.Duration) error {
-	if ttl <= 0 {
-		return invalid("the time to live is %v; give more than 0", ttl)
-	}
-	return nil
 }
 
 // Put sets the value of a key. The row keeps its allocations.
