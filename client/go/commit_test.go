@@ -176,3 +176,22 @@ func TestTransactReturnsAnyErrorOfItsBodyAtOnce(t *testing.T) {
 		is(t, errorOf(client.Transact(t.Context(), func(*ordinal.Txn) (err error) { err, errs = errs[0], errs[1:]; return })), want)
 	}
 }
+
+// expiring is a context whose cancellation looks like its deadline.
+type expiring struct{ context.Context }
+
+func (e expiring) Value(any) any { return nil }
+
+func (e expiring) Err() error {
+	if e.Context.Err() != nil {
+		return context.DeadlineExceeded
+	}
+	return nil
+}
+
+func TestADeadlineDoesNotHideWhyTheAttemptsHaveFailed(t *testing.T) {
+	replica := start(t, &scripted{failures: []string{lost, hung}})
+	ctx, expire := context.WithCancel(t.Context())
+	go func() { <-replica.hanging; expire() }()
+	says(t, errorOf(replica.connect(t).Delete(expiring{ctx}, "k")), context.DeadlineExceeded, "scripted")
+}

@@ -33,7 +33,10 @@ func (r *replicas) call(ctx context.Context, call rpc) error {
 		if err := r.recover(address, failed, last); err != nil {
 			return err
 		}
-		last, limit = failed, nextLimit(limit, time.Since(began), failed)
+		if last == nil || ctx.Err() == nil { // An attempt that the deadline has cut short would hide the cause.
+			last = failed
+		}
+		limit = nextLimit(limit, time.Since(began), failed)
 		pause := pauses.next()
 		if failed.leader == "" {
 			pause = max(pause, failed.pause)
