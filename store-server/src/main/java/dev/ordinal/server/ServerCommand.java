@@ -301,7 +301,7 @@ final class ServerCommand implements Callable<Integer> {
   }
 
   private static void stop(ServerSupervisor server) {
-    server.close();
+    server.retire();
     LOG.info("stopped");
     Runtime.getRuntime().halt(ServerMain.afterLastLine(ServerExit.OK.code()));
   }

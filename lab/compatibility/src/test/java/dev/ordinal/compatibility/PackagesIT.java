@@ -5,11 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.MemberList;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
+import dev.ordinal.local.ReplicaProcess;
 import dev.ordinal.testbed.Archive;
 import dev.ordinal.testbed.Ordinal;
 import dev.ordinal.testbed.Program;
@@ -79,6 +81,31 @@ class PackagesIT {
               () -> assertThat(Program.run(0, ready)).isEqualTo("ready; node 1 leads\n"));
     }
     assertThat(Program.run(1, ready)).startsWith("no answer from ");
+  }
+
+  @Test
+  void aLeaderHandsOverWhenItIsAskedToStop() throws Exception {
+    Launcher launcher = new Launcher(List.of(Ordinal.script().toString()), List.of());
+    LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(folder.resolve("data"), 3);
+    try (LocalCluster cluster = LocalCluster.start(launcher, layout, false);
+        OrdinalClient client = Store.connect(cluster.addresses())) {
+      MemberList members =
+          await()
+              .ignoreExceptions()
+              .until(
+                  client.membership()::list,
+                  list -> list.members().stream().allMatch(PackagesIT::isReady));
+      ReplicaProcess leader = cluster.replica(members.leader());
+
+      leader.stop();
+
+      assertThat(leader.output()).content().contains("has taken over the leadership", "stopped");
+      assertThat(client.membership().list().leader()).isNotIn(0, leader.node());
+    }
+  }
+
+  private static boolean isReady(MemberList.Member member) {
+    return member.progress() != null && member.progress().ready();
   }
 
   @Test

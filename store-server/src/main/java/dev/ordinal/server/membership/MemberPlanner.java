@@ -4,6 +4,8 @@ import dev.ordinal.consensus.quorum.Configuration;
 import dev.ordinal.consensus.quorum.Configuration.Member;
 import dev.ordinal.consensus.quorum.Configuration.Role;
 import dev.ordinal.server.membership.MemberPlan.Reason;
+import java.util.Comparator;
+import java.util.OptionalInt;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -36,6 +38,19 @@ public final class MemberPlanner {
               .formatted(node, node));
     }
     return view.isReady(member) ? null : notReady(member, "hand over");
+  }
+
+  /** The ready voter that should follow the leader: by priority, and then by progress. */
+  public OptionalInt successor() {
+    return now.members().stream()
+        .filter(member -> member.node() != view.leader() && refusalToLead(member.node()) == null)
+        .max(
+            Comparator.comparingInt(Member::priority)
+                .thenComparingLong(member -> view.standing(member).matched())
+                .thenComparingLong(member -> -view.standing(member).silentMillis()))
+        .stream()
+        .mapToInt(Member::node)
+        .findFirst();
   }
 
   /** A guest becomes a learner. */

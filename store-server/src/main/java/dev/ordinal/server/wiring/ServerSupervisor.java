@@ -137,6 +137,15 @@ public final class ServerSupervisor implements AutoCloseable {
     }
   }
 
+  /** Closes like {@link #close}, but a leader first hands over its leadership. */
+  public void retire() {
+    closed = true;
+    synchronized (this) {
+      server.handOver();
+      server.close();
+    }
+  }
+
   /** Also aborts a start that is waiting for a snapshot. */
   @Override
   public void close() {

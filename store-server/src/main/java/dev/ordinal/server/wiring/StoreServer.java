@@ -33,6 +33,7 @@ import dev.ordinal.server.etcd.EtcdPort;
 import dev.ordinal.server.etcd.call.EtcdBackend;
 import dev.ordinal.server.etcd.kv.EtcdKeys;
 import dev.ordinal.server.forward.WriteRouter;
+import dev.ordinal.server.leader.Abdication;
 import dev.ordinal.server.leader.AdminBootstrap;
 import dev.ordinal.server.leader.BackupHoldLimit;
 import dev.ordinal.server.leader.FeatureGate;
@@ -115,6 +116,7 @@ public final class StoreServer implements AutoCloseable {
   private final StoreApi api;
   private final FeatureGate features;
   private final HealthMonitor progress;
+  private final Abdication abdication;
   private final Listener clientPort;
   private final @Nullable EtcdPort etcdPort;
 
@@ -165,6 +167,7 @@ public final class StoreServer implements AutoCloseable {
       ReplicaFacts facts =
           new ReplicaFacts(config, folder, peers, leaderChanges::get, disks, progress::health);
       api = new ReplicaApi(replica, commits, reads, writes, access, facts);
+      abdication = new Abdication(replica, facts);
       metrics.serve(replica, facts, outbound);
       metrics.writes(writes.figures());
       metrics.poolWatches(threads.feed().pools());
@@ -451,6 +454,11 @@ public final class StoreServer implements AutoCloseable {
   private <T extends AutoCloseable> T opened(T resource) {
     open.push(resource);
     return resource;
+  }
+
+  /** If this replica leads, lets another one take over. Call it before a planned stop. */
+  public void handOver() {
+    abdication.run();
   }
 
   /** Graceful shutdown: refuses new calls, drains running ones, flushes, and closes. */

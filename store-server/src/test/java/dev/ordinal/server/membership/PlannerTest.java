@@ -145,6 +145,28 @@ class PlannerTest {
     assertThat(refusal(planner().promote(8))).isEqualTo(MemberPlan.Reason.TOO_MANY_MEMBERS);
   }
 
+  @Test
+  void theSuccessorIsAReadyVoterOfTheHighestPriorityAndThenTheFurthest() {
+    standings.put(2, standing(99, true));
+    assertThat(planner().successor()).hasValue(3);
+
+    now =
+        Configuration.ofMajorities(
+            1,
+            0,
+            List.of(
+                new Member(1, Role.VOTER, 9, new Incarnation(0, 1), ""),
+                new Member(2, Role.VOTER, 1, new Incarnation(0, 2), ""),
+                new Member(3, Role.VOTER, 0, new Incarnation(0, 3), ""),
+                new Member(4, Role.LEARNER, 0, new Incarnation(0, 4), "")));
+    standings.put(4, standing(100, true));
+    assertThat(planner().successor()).hasValue(2);
+    standings.put(2, standing(99, false));
+    assertThat(planner().successor()).hasValue(3);
+    standings.put(3, standing(100, false));
+    assertThat(planner().successor()).isEmpty();
+  }
+
   private MemberPlanner planner() {
     return new MemberPlanner(view());
   }
