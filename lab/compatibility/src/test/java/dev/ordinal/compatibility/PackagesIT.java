@@ -5,11 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.MemberList;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
+import dev.ordinal.local.ReplicaProcess;
 import dev.ordinal.testbed.Archive;
 import dev.ordinal.testbed.Ordinal;
 import dev.ordinal.testbed.Program;
@@ -82,6 +84,31 @@ class PackagesIT {
   }
 
   @Test
+  void aLeaderHandsOverWhenItIsAskedToStop() throws Exception {
+    Launcher launcher = new Launcher(List.of(Ordinal.script().toString()), List.of());
+    LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(folder.resolve("data"), 3);
+    try (LocalCluster cluster = LocalCluster.start(launcher, layout, false);
+        OrdinalClient client = Store.connect(cluster.addresses())) {
+      MemberList members =
+          await()
+              .ignoreExceptions()
+              .until(
+                  client.membership()::list,
+                  list -> list.members().stream().allMatch(PackagesIT::isReady));
+      ReplicaProcess leader = cluster.replica(members.leader());
+
+      leader.stop();
+
+      assertThat(leader.output()).content().contains("has taken over the leadership", "stopped");
+      assertThat(client.membership().list().leader()).isNotIn(0, leader.node());
+    }
+  }
+
+  private static boolean isReady(MemberList.Member member) {
+    return member.progress() != null && member.progress().ready();
+  }
+
+  @Test
   void aLargeReplicaRefusesASmallHeap() throws Exception {
     Ordinal.linkInto(folder);
     Files.writeString(Files.createDirectory(folder.resolve("data")).resolve("profile"), "large");
@@ -151,7 +178,7 @@ class PackagesIT {
   void productionHasNothingOfTheLaboratory() throws Exception {
     assertThat(names(Archive.product()))
         .contains("/runtime/bin/java", "/lib/ordinal-cli", "/native/librocksdbjni")
-        .containsPattern("/python/ordinal-\\S+\\.whl")
+        .containsPattern("/python/ordinal_client-\\S+\\.whl")
         .doesNotContain("chaos", "simulation", "testcontainers", "awaitility", "junit")
         .contains("config/launcher/jvm.sh", "config/jvm/replica.args")
         .contains("/kubernetes/kubernetes-client-")
