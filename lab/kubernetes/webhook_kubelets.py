@@ -60,7 +60,8 @@ def devices() -> str:
     history = History()
     with schedulers_paused():
         for i in range(8):
-            create(f"user-{i}", 1, schedulerName=f"scheduler-{i % 2}", resourceClaims=[{"name": "card", "resourceClaimTemplateName": "card"}])
+            create(f"user-{i}", 1, schedulerName=f"scheduler-{i % 2}",
+                   resourceClaims=[{"name": "card", "resourceClaimTemplateName": "card"}])
         until("each pod has its claim", lambda: sum("resourceClaimStatuses" in pod["status"] for pod in get(PODS)["items"]) == 8, PATIENCE)
 
     def owners() -> list[str]:
@@ -73,7 +74,8 @@ def devices() -> str:
 
     for _ in "the first four", "the others, once the devices are free":
         bound = until("four pods are bound", owners, PATIENCE)
-        results = [each for claim in get(claims)["items"] for each in claim["status"].get("allocation", {}).get("devices", {}).get("results", [])]
+        allocations = [claim["status"]["allocation"] for claim in get(claims)["items"] if "allocation" in claim["status"]]
+        results = [each for allocation in allocations for each in allocation["devices"]["results"]]
         same(collections.Counter(each["device"] for each in results), {f"card-{i}": 1 for i in range(4)}, "allocations of each device")
         with schedulers_paused():
             for name in bound:
@@ -161,7 +163,8 @@ def kubelet() -> str:
         status, answer = call("POST", PODS, pod, dryRun="All")
         do("POST", EXEMPT, pod)
         outcome = await_pod(name, lambda each: phase(each) != "Pending", EXEMPT)
-        same(status, 201 if phase(outcome) == "Running" else 403, f"{name} is {outcome['status'].get('reason')}, but the answer {answer!s:.200} has")
+        same(status, 201 if phase(outcome) == "Running" else 403,
+             f"{name} is {outcome['status'].get('reason')}, but the answer {answer!s:.200} has")
         do("DELETE", f"{EXEMPT}/{name}")
         until(f"{name} is gone", lambda: call("GET", f"{EXEMPT}/{name}")[0] == 404, PATIENCE)
         verdicts.append(status == 201)

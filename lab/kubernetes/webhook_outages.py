@@ -52,8 +52,8 @@ def expired() -> str:
     valid = served.read_text()
     (folder / "index").touch()
     (folder / "ca.conf").write_text(
-        "[ca]\ndefault_ca=it\n[it]\ndatabase=index\nnew_certs_dir=.\nrand_serial=yes\ndefault_md=sha256\npolicy=names\ncopy_extensions=copy\n"
-        "[names]\ncommonName=supplied\n")
+        "[ca]\ndefault_ca=it\n[it]\ndatabase=index\nnew_certs_dir=.\nrand_serial=yes\ndefault_md=sha256\n"
+        "policy=names\ncopy_extensions=copy\n[names]\ncommonName=supplied\n")
     for words in (
             "req -newkey rsa:2048 -nodes -subj /CN=brief -addext subjectAltName=IP:127.0.0.1 -keyout brief.key -out brief.csr",
             f"ca -batch -notext -config ca.conf -cert ca.pem -keyfile ca.key -in brief.csr -out brief.crt -enddate {end:%y%m%d%H%M%SZ}"):

@@ -132,7 +132,8 @@ def crowd() -> str:
             call("DELETE", f"{PODS}/{names.pop(dice.randrange(len(names)))}")
         deadline = time.monotonic() + 8
         until("pods are bound", lambda: len(history.bound) >= bound + 5 or time.monotonic() > deadline)
-    until("no pod is starting", lambda: not any(phase(pod) == "Pending" and "nodeName" in pod["spec"] for pod in get(PODS)["items"]), PATIENCE)
+    until("no pod is starting",
+          lambda: not any(phase(pod) == "Pending" and "nodeName" in pod["spec"] for pod in get(PODS)["items"]), PATIENCE)
     same(history.so_far().rejected, {}, f"SEED={SEED}: pods that a kubelet failed")
     if not history.refused:
         raise Failed(f"SEED={SEED}: the schedulers never raced")

@@ -2,6 +2,8 @@ package dev.ordinal.kubernetes.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.client.Consistency;
+import dev.ordinal.client.OrderId;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.embedded.EmbeddedStore;
 import java.util.UUID;
@@ -23,6 +25,12 @@ abstract class LedgerFixture {
 
   Ledger ledger() {
     return new Ledger(prefix, store.client().snapshot());
+  }
+
+  /** The ledger at that commit, whatever has expired since. */
+  Ledger ledgerAfter(Transaction transaction) {
+    OrderId order = store.client().commit(transaction).orThrow().order();
+    return new Ledger(prefix, store.client().snapshot(Consistency.at(order)));
   }
 
   boolean commits(Transaction transaction) {

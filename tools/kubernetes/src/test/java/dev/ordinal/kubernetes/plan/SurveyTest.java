@@ -170,8 +170,7 @@ class SurveyTest extends LedgerFixture {
     assertThat(commits(create(pod("a", "n", 3, 0)))).isTrue();
     Verdict.Blocked waiting = (Verdict.Blocked) bind(pod("b", "", 2, 0));
     giveUpOnDoubtfulCharges();
-    assertThat(commits(waiting.meanwhile().orElseThrow())).isTrue();
-    Ledger before = ledger();
+    Ledger before = ledgerAfter(waiting.meanwhile().orElseThrow());
     PodState next = pod("c", "n", 3, 0);
     assertThat(new Waiters(before, "n").precede(Charge.creating(next))).isTrue();
     assertThat(patience(verdict(before, Charge.creating(next), next))).isGreaterThan(Survey.DOUBT);
