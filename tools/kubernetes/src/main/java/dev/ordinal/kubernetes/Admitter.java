@@ -38,7 +38,9 @@ record Admitter(Cluster cluster, Store store, Reconciler reconciler, Readiness r
 
   Optional<String> admit(Charge claim, Standing standing, boolean isDryRun) {
     Ledger ledger = readiness.require(store.cached());
-    if (!isDryRun && !new Waiters(ledger, claim.node()).precede(claim) && cluster.cachedNominees(claim.node(), standing.priority()).isEmpty()) {
+    if (!isDryRun
+        && !new Waiters(ledger, claim.node()).precede(claim)
+        && cluster.cachedNominees(claim.node(), standing.priority()).isEmpty()) {
       Charge checked =
           cluster.cached(new NodeName(claim.node())) instanceof NodeState node
               ? claim.checkedBy(node)
@@ -94,8 +96,7 @@ record Admitter(Cluster cluster, Store store, Reconciler reconciler, Readiness r
       subjects.addAll(store.holders(store.cached().poolKey(node.name())));
       subjects.addAll(cluster.cachedNominees(node.name(), standing.priority()));
     }
-    Correction correction =
-        reconciler.correction(readiness.require(store.current()), Survey.DOUBT);
+    Correction correction = reconciler.correction(readiness.require(store.current()), Survey.DOUBT);
     Map<Subject, Observation> seen =
         claim.hasNode() ? cluster.readPodsOn(claim.node()) : new LinkedHashMap<>();
     subjects.forEach(subject -> seen.computeIfAbsent(subject, cluster::read));

@@ -39,8 +39,12 @@ public final class Survey {
     /** Admit it without a charge. */
     record Unchecked() implements Verdict {}
 
-    /** Refuse it once it has waited for {@code patience}, and until then commit {@code meanwhile} and survey again. */
-    record Blocked(String reason, Duration patience, Optional<Transaction> meanwhile) implements Verdict {
+    /**
+     * Refuse it once it has waited for {@code patience}, and until then commit {@code meanwhile}
+     * and survey again.
+     */
+    record Blocked(String reason, Duration patience, Optional<Transaction> meanwhile)
+        implements Verdict {
       Blocked(String reason, Duration patience) {
         this(reason, patience, Optional.empty());
       }
