@@ -59,8 +59,8 @@ public final class WebhookOptions {
       converter = Grammar.Time.class,
       defaultValue = "40s",
       description =
-          "How long an admitted request keeps its capacity if it does not take effect, at most. The API"
-              + " server gives up after 34 s (default: ${DEFAULT-VALUE}).")
+          "How long an admitted request keeps its capacity if it does not take effect, at most."
+              + " The API server gives up after 34 s (default: ${DEFAULT-VALUE}).")
   @Within.Time(min = "1s", max = "1h")
   private Duration hold = Duration.ZERO;
 
