@@ -9,7 +9,9 @@ import dev.ordinal.testbed.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -78,9 +80,12 @@ class GoClientIT {
   @Tag("long")
   @Tag("heavy")
   void itsSchedulersAreMeasuredBesideThoseInJava() throws Exception {
-    Path trace = Page.PROJECT.resolve("examples/replay");
-    Files.copy(trace.resolve("nodes.csv"), folder.resolve("openb_node_list_all_node.csv"));
-    Files.copy(trace.resolve("pods.csv"), folder.resolve("openb_pod_list_default.csv"));
+    // Each of the 16 schedulers needs capacity for a whole batch.
+    List<String> nodes = new ArrayList<>(List.of("sn,cpu_milli,memory_mib,gpu,model"));
+    IntStream.range(0, 2_000).forEach(node -> nodes.add("node-" + node + ",64000,262144,4,A10"));
+    Files.write(folder.resolve("openb_node_list_all_node.csv"), nodes);
+    Path pods = Page.PROJECT.resolve("examples/replay/pods.csv");
+    Files.copy(pods, folder.resolve("openb_pod_list_default.csv"));
     String command = "PAIRS=1 WARM_UP=1 WINDOW=1 client/go/measure rate \"$0\"";
     assertThat(LabScript.run("-c", command, folder.toString())).contains("Go relative to Java");
   }

@@ -4,12 +4,11 @@ import dev.ordinal.consensus.quorum.Configuration;
 import dev.ordinal.consensus.quorum.Configuration.Member;
 import dev.ordinal.consensus.quorum.Configuration.Role;
 import dev.ordinal.server.membership.MemberPlan.Reason;
-import java.util.Comparator;
-import java.util.OptionalInt;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
