@@ -89,8 +89,10 @@
       <tarfileset dir="${root}" prefix="${name}" filemode="755" username="root" group="root" includes="ordinal"/>
       <tarfileset dir="${root}" prefix="${name}" username="root" group="root" includes="LICENSE"/>
       <tarfileset dir="${scripts}" prefix="${name}/config" username="root" group="root" includes="help.txt,launcher/*,jvm/*"/>
-      <tarfileset dir="${scripts}" prefix="${name}/config" filemode="755" username="root" group="root" includes="learn"/>
-      <tarfileset dir="${root}/packaging/release" prefix="${name}/release" username="root" group="root" includes="kubernetes/*.yaml,monitoring/*"/>
+      <tarfileset dir="${scripts}" prefix="${name}/config" filemode="755" username="root" group="root" includes="learn,supervise"/>
+      <tarfileset dir="${root}/packaging/release" prefix="${name}" username="root" group="root" includes="Dockerfile"/>
+      <tarfileset dir="${root}/packaging/release" prefix="${name}/release" username="root" group="root"
+                  includes="charts/**,kubernetes/*.yaml,monitoring/*"/>
       <tarfileset dir="${root}/proto/src/main/protobuf" prefix="${name}/protobuf" username="root" group="root"
                   includes="ordinal/store/**,ordinal/admin/**,ordinal/backup/**"/>
       <tarfileset dir="${product}" prefix="${name}" username="root" group="root"/>

@@ -29,6 +29,15 @@
       <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-terminal</artifactId>
     </dependency>
+    <!-- These two are only for the package `pod`, which embeds a replica. -->
+    <dependency>
+      <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-consensus</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-store-server</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client</artifactId>

@@ -6,15 +6,17 @@
 #
 # `credentials` is an AWS credentials file. Keep a copy of backup.key outside the cluster. For a store with TLS, add
 # --from-file=admin.pem=certs/admin.pem to the secret, and --tls-cert /secrets/admin.pem to `options`.
+#
+# Generated from the chart ordinal.
 apiVersion: v1
 kind: ConfigMap
 metadata:
   name: ordinal-backup
 data:
-  destination: s3://BUCKET/ordinal
+  destination: "s3://BUCKET/ordinal"
   # For every command that reads or writes the backup.
   access: --s3-endpoint https://s3.example.com --s3-credentials /secrets/credentials --key-file /secrets/backup.key
-  options: --keep 7d
+  options: "--keep 7d"
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -30,16 +32,24 @@ spec:
   template:
     metadata:
       labels: {app: ordinal-backup}
+      # A change of the settings restarts the pod.
+      annotations: {ordinal.dev/settings: "1d9ca9c04ed97398180f2fbecd02e8d2094de3c6"}
     spec:
+      automountServiceAccountToken: false
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
         runAsGroup: 10001
         fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: {type: RuntimeDefault}
       containers:
         - name: backup
           image: ordinal
           imagePullPolicy: IfNotPresent
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
           envFrom:
             - configMapRef: {name: ordinal-backup}
               prefix: BACKUP_
@@ -52,8 +62,11 @@ spec:
           ports:
             - {name: metrics, containerPort: 7201}
           resources:
-            requests: {cpu: 100m, memory: 256Mi}
-            limits: {memory: 768Mi}
+            limits:
+              memory: 768Mi
+            requests:
+              cpu: 100m
+              memory: 256Mi
           volumeMounts:
             - {name: secrets, mountPath: /secrets, readOnly: true}
       volumes:

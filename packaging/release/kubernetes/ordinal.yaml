@@ -2,7 +2,18 @@
 #
 # Before the first start, set `cluster` to a new UUID. When all replicas are ready, set `start` to "join": from then on a replica
 # that has lost its volume joins the others as a new disk, instead of voting again after it has forgotten what it promised.
-# With `start: restore`, each empty volume is filled from the backup in backup.yaml: see docs/operate/restarts.md.
+# With `start: restore` and a key `restore`, each empty volume is filled from the backup in backup.yaml: see docs/operate/restarts.md.
+#
+# Generated from the chart ordinal.
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: ordinal
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app: ordinal}
+---
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -39,15 +50,6 @@ spec:
     - {name: peers, port: 7101}
     - {name: clients, port: 7001}
 ---
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: ordinal
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels: {app: ordinal}
----
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -63,12 +65,14 @@ spec:
     metadata:
       labels: {app: ordinal}
     spec:
+      automountServiceAccountToken: false
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
         runAsGroup: 10001
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: {type: RuntimeDefault}
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
@@ -81,7 +85,10 @@ spec:
         - name: format
           image: ordinal
           imagePullPolicy: IfNotPresent
-          envFrom: &settings
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
+          envFrom:
             - configMapRef: {name: ordinal}
               prefix: STORE_
             - configMapRef: {name: ordinal-tls, optional: true}
@@ -113,11 +120,20 @@ spec:
         - name: replica
           image: ordinal
           imagePullPolicy: IfNotPresent
-          envFrom: *settings
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
+          envFrom:
+            - configMapRef: {name: ordinal}
+              prefix: STORE_
+            - configMapRef: {name: ordinal-tls, optional: true}
+              prefix: STORE_
+            - configMapRef: {name: ordinal-backup, optional: true}
+              prefix: BACKUP_
           # Kubernetes restarts a container after every exit code. After one that needs a person, this file keeps the replica
-          # from starting until its pod is deleted.
+          # from starting until its pod is deleted. An emptyDir would make `kubectl drain` refuse.
           env:
-            - {name: ORDINAL_HALT_FILE, value: /run/ordinal/halted}
+            - {name: ORDINAL_HALT_FILE, value: /dev/shm/halted}
           command:
             - bash
             - -euc
@@ -142,15 +158,15 @@ spec:
             httpGet: {path: /ready, port: metrics}
             periodSeconds: 5
           resources:
-            requests: {cpu: 500m, memory: 512Mi}
-            limits: {memory: 640Mi}
+            limits:
+              memory: 640Mi
+            requests:
+              cpu: 500m
+              memory: 512Mi
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: certs, mountPath: /certs, readOnly: true}
-            - {name: run, mountPath: /run/ordinal}
       volumes:
-        - name: run
-          emptyDir: {medium: Memory, sizeLimit: 1Mi}
         - name: certs
           secret: {secretName: ordinal-tls, optional: true, defaultMode: 288} # 0440
         - name: backup

@@ -6,6 +6,8 @@
 #
 # Clients use certificates as certs/admin.pem. A store that runs already is switched in two steps, each ended by `kubectl rollout
 # restart statefulset/ordinal`: the first without --require-tls, the second when all clients have a certificate.
+#
+# Generated from the chart ordinal.
 apiVersion: v1
 kind: ConfigMap
 metadata:

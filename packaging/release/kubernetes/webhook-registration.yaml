@@ -1,5 +1,7 @@
-# Makes the API server ask the webhook of webhook.yaml. Replace the value of caBundle with the authority of the webhook's
-# certificate, in base64: see docs/operate/kubernetes.md. Deleting this object switches the webhook off.
+# Makes the API server ask the webhook of webhook.yaml. Replace the value of caBundle with the output of
+# `base64 -w 0 webhook-certs/ca.pem`. Deleting this object switches the webhook off.
+#
+# Generated from the chart ordinal-webhook.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:
@@ -30,7 +32,7 @@ webhooks:
     # pods cannot exempt them.
     namespaceSelector:
       matchExpressions:
-        - {key: kubernetes.io/metadata.name, operator: NotIn, values: [ordinal, kube-system]}
+        - {key: kubernetes.io/metadata.name, operator: NotIn, values: ["ordinal","kube-system"]}
     matchConditions:
       # Pods without a node, and static pods, can be created while the webhook is down.
       - name: takes-capacity
@@ -42,3 +44,8 @@ webhooks:
         expression: >-
           request.kind.kind != 'ResourceClaim' || (has(object.status) && has(object.status.allocation) &&
           !(has(oldObject.status) && has(oldObject.status.allocation)))
+      # This object outlives the webhook's namespace, but the Role with this right does not.
+      - name: is-installed
+        expression: >-
+          authorizer.serviceAccount('ordinal', 'ordinal-webhook').group('ordinal.dev').resource('reviews')
+          .namespace('ordinal').check('answer').allowed()

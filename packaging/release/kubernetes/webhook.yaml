@@ -1,10 +1,21 @@
 # The webhook that keeps schedulers from overbooking nodes. It needs the store of ordinal.yaml and tls.yaml in the namespace
-# `ordinal`, and the secret `ordinal-webhook`. Apply webhook-registration.yaml when it is ready: see docs/operate/kubernetes.md.
+# `ordinal`, and two certificates, which you must renew within a year:
+#
+#   ./ordinal cert --client webhook
+#   ./ordinal cert ordinal-webhook.ordinal.svc --dir webhook-certs
+#   kubectl --namespace ordinal create secret generic ordinal-webhook --from-file=store.pem=certs/webhook.pem \
+#     --from-file=webhook.pem=webhook-certs/ordinal-webhook.ordinal.svc.pem
+#   kubectl apply -f webhook.yaml
+#
+# Apply webhook-registration.yaml when it is ready. Give the store's pods the same priority class as these.
+#
+# Generated from the chart ordinal-webhook.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: ordinal-webhook
   namespace: ordinal
+  labels: {app: ordinal-webhook}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -26,6 +37,53 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: ordinal-
 subjects:
   - {kind: ServiceAccount, name: ordinal-webhook, namespace: ordinal}
 ---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: ordinal-webhook
+  namespace: ordinal
+  labels: {app: ordinal-webhook}
+rules:
+  # The registration is in force only while this right exists.
+  - apiGroups: [ordinal.dev]
+    resources: [reviews]
+    verbs: [answer]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: ordinal-webhook
+  namespace: ordinal
+  labels: {app: ordinal-webhook}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: ordinal-webhook}
+subjects:
+  - {kind: ServiceAccount, name: ordinal-webhook, namespace: ordinal}
+---
+# Some clusters allow this priority class only in a namespace that has a quota for it.
+apiVersion: v1
+kind: ResourceQuota
+metadata:
+  name: ordinal-webhook
+  namespace: ordinal
+spec:
+  hard: {pods: "100"}
+  scopeSelector:
+    matchExpressions:
+      - {scopeName: PriorityClass, operator: In, values: [system-cluster-critical]}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: ordinal-webhook
+  namespace: ordinal
+  labels: {app: ordinal-webhook}
+spec:
+  maxUnavailable: 1
+  # A copy that is not ready must not keep a node from draining.
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels: {app: ordinal-webhook}
+---
 apiVersion: v1
 kind: Service
 metadata:
@@ -37,18 +95,6 @@ spec:
   ports:
     - {name: reviews, port: 443, targetPort: reviews}
     - {name: metrics, port: 7444}
----
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: ordinal-webhook
-  namespace: ordinal
-spec:
-  maxUnavailable: 1
-  # A copy that is not ready must not keep a node from draining.
-  unhealthyPodEvictionPolicy: AlwaysAllow
-  selector:
-    matchLabels: {app: ordinal-webhook}
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -65,56 +111,78 @@ spec:
       labels: {app: ordinal-webhook}
     spec:
       serviceAccountName: ordinal-webhook
-      # In a full cluster it displaces other pods, since none of them is placed without it.
       priorityClassName: system-cluster-critical
+      tolerations:
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 20
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 20
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
         runAsGroup: 10001
         fsGroup: 10001
         seccompProfile: {type: RuntimeDefault}
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels: {app: ordinal-webhook}
+      # Unlike an anti-affinity, this ignores the pod that a new one replaces.
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: {app: ordinal-webhook}
       containers:
         - name: webhook
           image: ordinal
           imagePullPolicy: IfNotPresent
           args:
             - webhook
+            - --webhook-cert=/certs/webhook.pem
             - --listen=0.0.0.0:7443
             - --listen-metrics=0.0.0.0:7444
-            - --webhook-cert=/certs/webhook.pem
+            - --hold=40s
             - --addresses=ordinal:7001
-            # Remove this line for a store without TLS.
-            - --tls-cert=/certs/store.pem
+            # Only for a store with TLS.
+            - --tls-cert=/store/store.pem
+          env:
+            - {name: ORDINAL_JAVA_OPTS, value: ""}
           ports:
             - {name: reviews, containerPort: 7443}
             - {name: metrics, containerPort: 7444}
+          startupProbe:
+            httpGet: {path: /health, port: metrics}
+            periodSeconds: 2
+            failureThreshold: 150
           livenessProbe:
             httpGet: {path: /health, port: metrics}
             periodSeconds: 10
+            timeoutSeconds: 5
             failureThreshold: 6
           readinessProbe:
             httpGet: {path: /ready, port: metrics}
             periodSeconds: 2
+            timeoutSeconds: 2
           # It serves until the API servers have stopped choosing it.
           lifecycle:
             preStop:
               sleep: {seconds: 5}
           resources:
-            requests: {cpu: 200m, memory: 384Mi}
-            limits: {memory: 1280Mi}
+            limits:
+              memory: 1280Mi
+            requests:
+              cpu: 200m
+              memory: 384Mi
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: certs, mountPath: /certs, readOnly: true}
+            - {name: store, mountPath: /store, readOnly: true}
       volumes:
         - name: certs
           secret: {secretName: ordinal-webhook, defaultMode: 288} # 0440
+        - name: store
+          secret: {secretName: ordinal-webhook, defaultMode: 288}

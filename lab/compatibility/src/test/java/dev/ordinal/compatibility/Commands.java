@@ -38,6 +38,7 @@ public final class Commands {
     PROGRAMS.put("backup", "dev.ordinal.backup.BackupMain");
     PROGRAMS.put("etcd", "dev.ordinal.backup.EtcdMain");
     PROGRAMS.put("webhook", "dev.ordinal.kubernetes.WebhookMain");
+    PROGRAMS.put("webhook-pod", "dev.ordinal.kubernetes.pod.PodMain");
     PROGRAMS.put("console", "dev.ordinal.console.ConsoleMain");
     PROGRAMS.put("cluster", "dev.ordinal.manager.ClusterMain");
     PROGRAMS.put("node", "dev.ordinal.node.NodeMain");

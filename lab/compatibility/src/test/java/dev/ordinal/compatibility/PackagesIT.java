@@ -182,6 +182,8 @@ class PackagesIT {
         .doesNotContain("chaos", "simulation", "testcontainers", "awaitility", "junit")
         .contains("config/launcher/jvm.sh", "config/jvm/replica.args")
         .contains("/kubernetes/kubernetes-client-")
+        .contains("/Dockerfile", "config/supervise", "charts/ordinal/templates/_helpers.tpl")
+        .contains("charts/ordinal-webhook/alerts.yaml")
         .doesNotContain("/lib/kubernetes-")
         .doesNotContain("config/lab", "ordinal-bench", "ordinal-experiment");
     assertThat(Files.readString(Page.PROJECT.resolve("ordinal"))).doesNotContain("ORDINAL_PATCH");

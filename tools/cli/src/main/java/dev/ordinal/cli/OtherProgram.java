@@ -22,6 +22,7 @@ record OtherProgram(String name) implements Runnable {
           "etcd",
           "unsafe-recover",
           "webhook",
+          "webhook-pod",
           "run",
           "chaos",
           "sim",

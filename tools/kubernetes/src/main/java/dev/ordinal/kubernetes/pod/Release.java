@@ -1,0 +1,19 @@
+package dev.ordinal.kubernetes.pod;
+
+/** An installation of the chart, after which its objects are named. */
+record Release(String namespace, String name) {
+  /** The name that the API server dials. It is also the identity of each pod in the store. */
+  String host() {
+    return "%s.%s.svc".formatted(name, namespace);
+  }
+
+  String authoritySecret() {
+    return name + "-authority";
+  }
+
+  IllegalStateException lacks(String kind, String object) {
+    return new IllegalStateException(
+        "the %s %s/%s does not exist; 'helm upgrade' creates it again"
+            .formatted(kind, namespace, object));
+  }
+}
