@@ -84,8 +84,12 @@ class GoClientIT {
     List<String> nodes = new ArrayList<>(List.of("sn,cpu_milli,memory_mib,gpu,model"));
     IntStream.range(0, 2_000).forEach(node -> nodes.add("node-" + node + ",64000,262144,4,A10"));
     Files.write(folder.resolve("openb_node_list_all_node.csv"), nodes);
-    Path pods = Page.PROJECT.resolve("examples/replay/pods.csv");
-    Files.copy(pods, folder.resolve("openb_pod_list_default.csv"));
+    Files.write(
+        folder.resolve("openb_pod_list_default.csv"),
+        List.of(
+            "name,cpu_milli,memory_mib,num_gpu,gpu_milli,qos,creation_time,deletion_time",
+            "infer-1,4000,16384,1,500,LS,0,530",
+            "tune-2,8000,32768,1,1000,BE,13,1071"));
     String command = "PAIRS=1 WARM_UP=1 WINDOW=1 client/go/measure rate \"$0\"";
     assertThat(LabScript.run("-c", command, folder.toString())).contains("Go relative to Java");
   }

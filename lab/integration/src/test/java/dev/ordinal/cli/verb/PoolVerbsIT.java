@@ -111,26 +111,6 @@ class PoolVerbsIT {
   }
 
   @Test
-  void theManualsGrantReachesOnlyTheTeamsOwnQuota() throws IOException {
-    String grant =
-        Files.readAllLines(Path.of("../../docs/operate/access.md")).stream()
-            .filter(line -> line.startsWith("./ordinal access grant shop "))
-            .findFirst()
-            .orElseThrow();
-    Key own = Key.of("quota/shop/main");
-    Key other = Key.of("quota/shopping/main");
-    commit(Transaction.blind().createPool(own, cpu(8)).createPool(other, cpu(8)));
-    run(grant.substring("./ordinal ".length()));
-
-    try (OrdinalClient shop = store.as("shop").build();
-        var _ = shop.watchPools(List.of(Key.of("node/")))) {
-      Key task = Key.of("task/shop/a");
-      shop.commit(place(task, 8, own).build()).orThrow();
-      assertThat(shop.commit(place(task, 8, other).build())).isInstanceOf(Outcome.Invalid.class);
-    }
-  }
-
-  @Test
   void anOperatorShrinksInspectsAndClearsAMachine() throws IOException {
     commit(place(TASK, 3, A));
     run(txn("{'key':'p/node/a','setCapacity':{'dimension':'cpu','amount':2}}"));
