@@ -36,7 +36,7 @@ CODES = {
 }
 
 
-def cases(file: str) -> Any:
+def cases(file: str) -> pytest.MarkDecorator:
     loaded = json.loads((Path(__file__).parents[2] / "conformance" / file).read_text(encoding="utf-8"))
     return pytest.mark.parametrize("case", loaded, ids=[each["name"] for each in loaded])
 
