@@ -288,7 +288,7 @@ class OnePrefixIT {
     view.allocate(task, VALUE, demand.forced());
     view.allocate(task, VALUE, demand);
     view.reallocate(task, demand);
-    view.reallocate(task, KeyRange.of(POOL), demand);
+    view.reallocate(task, KeyRange.prefix(POOL), demand);
     view.update(task, VALUE);
     view.operation(Operation.put(Key.of("app/hint"), VALUE, Tenure.limited(LONG)));
     view.require(Guard.counterAtLeast(counter, 0));
