@@ -33,7 +33,7 @@
     <module>lab/simulation</module>
     <module>tools/demo-scheduler</module>
     <module>cluster</module>
-    <module>local-cluster</module>
+    <module>store-local</module>
     <module>store-embedded</module>
     <module>tools/backup</module>
     <module>tools/cli</module>

@@ -134,7 +134,7 @@
     <publish module="store-server"/>
     <publish module="consensus"/>
     <publish module="journal"/>
-    <publish module="local-cluster"/>
+    <publish module="local-cluster" folder="store-local"/>
     <publish module="cluster-manager" folder="cluster/manager"/>
     <publish module="agent" folder="cluster/agent"/>
     <publish module="schedulers" folder="cluster/schedulers"/>

@@ -97,7 +97,7 @@ class ModuleEdgesTest {
             .filter(folder -> !folder.matches("(cluster|lab|packaging)/.*"))
             .toList();
 
-    assertThat(store).contains("tools/cli", "tools/backup", "local-cluster", "chaos-tests");
+    assertThat(store).contains("tools/cli", "tools/backup", "store-local", "chaos-tests");
     for (String folder : store) {
       assertThat(builtWith(folder)).as(folder).noneMatch(to -> to.startsWith("cluster/"));
     }

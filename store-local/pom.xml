@@ -8,7 +8,7 @@
     <version>0.9.0-SNAPSHOT</version>
   </parent>
   <artifactId>ordinal-local-cluster</artifactId>
-  <name>Ordinal: local-cluster</name>
+  <name>Ordinal: store-local</name>
   <description>Replicas as processes of their own on this machine: for demo, up, bench and tests</description>
 
   <dependencies>
