@@ -55,6 +55,7 @@ public final class Manager implements AutoCloseable {
     core.start(url);
     core.surveyVolumes();
     core.boundChangeRecords();
+    core.followHostGrants();
     this.webhooks = new WebhookDeliveries(client, core.store(), settings.realm());
   }
 

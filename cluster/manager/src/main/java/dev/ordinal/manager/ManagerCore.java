@@ -39,6 +39,7 @@ import dev.ordinal.manager.remote.CommandCall;
 import dev.ordinal.manager.remote.VerbCall;
 import dev.ordinal.manager.secrets.SecretReader;
 import dev.ordinal.manager.timers.Autoscaler;
+import dev.ordinal.manager.timers.HostGrants;
 import dev.ordinal.manager.timers.Timers;
 import dev.ordinal.manager.timers.VersionRecorder;
 import dev.ordinal.manager.timers.VolumeSurvey;
@@ -184,6 +185,15 @@ public final class ManagerCore implements AutoCloseable {
       chore.run();
     }
     repeat("versions", isSeparate ? REPAIR_PAUSE : SWEEP_PAUSE, chore);
+  }
+
+  /** Starts to extend the right to use the host to the work that teams have submitted before. */
+  void followHostGrants() {
+    HostGrants grants = new HostGrants(store, handlers::accessRules);
+    repeat(
+        "host grants",
+        REPAIR_PAUSE,
+        logging("a team's work could not be given the right --use-host", grants));
   }
 
   /** Records the volumes of the work that older releases have started, now and later. */

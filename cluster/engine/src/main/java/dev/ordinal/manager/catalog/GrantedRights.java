@@ -2,11 +2,14 @@ package dev.ordinal.manager.catalog;
 
 import dev.ordinal.client.AccessRule;
 import dev.ordinal.common.Internal;
+import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.access.Team;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Derives the rights on clusters from the store's access rules. */
@@ -41,6 +44,25 @@ public final class GrantedRights {
     List<String> writable = prefixes(own, true);
     return new Rights(
         identity, prefixes(own, false), writable, Team.grantedBy(writable, prefixes(all, true)));
+  }
+
+  /** Returns the teams of which every member may use the host. */
+  public static List<Team> teamsThatUseHost(List<AccessRule> rules) {
+    List<Rights> everybody =
+        rules.stream()
+            .filter(AccessRule.Member.class::isInstance)
+            .map(rule -> ((AccessRule.Member) rule).identity())
+            .distinct()
+            .map(identity -> of(rules, identity))
+            .toList();
+    Map<Team, Boolean> isGranted = new LinkedHashMap<>();
+    for (Rights member : everybody) {
+      for (Team team : member.teams()) {
+        isGranted.merge(
+            team, member.has(ClusterRight.USE_HOST, team.cluster()), Boolean::logicalAnd);
+      }
+    }
+    return isGranted.keySet().stream().filter(isGranted::get).toList();
   }
 
   private static List<String> prefixes(List<AccessRule.Grant> grants, boolean toWrite) {

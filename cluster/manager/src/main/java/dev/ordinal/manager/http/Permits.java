@@ -42,6 +42,11 @@ final class Permits {
     return refreshed().of(accessKey);
   }
 
+  /** As fresh as {@link #current}. */
+  List<AccessRule> rules() {
+    return refreshed().rules();
+  }
+
   /** The last known rights, for open connections. It asks the store in the background. */
   Rights latest(String accessKey) {
     Known last = known;

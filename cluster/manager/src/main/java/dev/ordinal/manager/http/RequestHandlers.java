@@ -1,6 +1,7 @@
 package dev.ordinal.manager.http;
 
 import dev.ordinal.batch.protocol.SessionTable;
+import dev.ordinal.client.AccessRule;
 import dev.ordinal.http.HttpListener;
 import dev.ordinal.manager.agents.AgentLink;
 import dev.ordinal.manager.agents.AgentSession;
@@ -14,6 +15,7 @@ import dev.ordinal.manager.keys.AccessKeys;
 import dev.ordinal.manager.metrics.ManagerMetrics;
 import dev.ordinal.manager.stream.LineStream;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -43,6 +45,11 @@ public final class RequestHandlers {
     this.api = new ApiHandler(site, services.agents(), schedulers, authorizer, log);
     this.agents =
         new AgentHandler(services.agents().sessions(), new AgentReports(site), authorizer);
+  }
+
+  /** Returns the access rules by which requests are judged now. */
+  public List<AccessRule> accessRules() {
+    return authorizer.permits().rules();
   }
 
   /** Listens on {@code address}; port 0: any free one. */

@@ -9,8 +9,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * The limits of work that a team has asked for. They are fixed when the work is accepted. Tasks and
- * services carry them in a tag with the reserved prefix, which no request can set or remove.
+ * The limits of work that a team has asked for. They are fixed when the work is accepted, except
+ * that a later right to use the host extends to it. Tasks and services carry them in a tag with the
+ * reserved prefix, which no request can set or remove.
  *
  * @param team its share
  * @param usesHost whether its author had the right to reach the machines
@@ -54,6 +55,15 @@ public record Confinement(String team, DefaultSize defaults, boolean usesHost) {
         parts.group(1),
         new DefaultSize(Integer.parseInt(parts.group(2)), Integer.parseInt(parts.group(3))),
         Boolean.parseBoolean(parts.group(4)));
+  }
+
+  /** Whether it is that of this team, and keeps the work from the host. */
+  public boolean bars(String share) {
+    return team.equals(share) && !usesHost;
+  }
+
+  public Confinement withHost() {
+    return new Confinement(team, defaults, true);
   }
 
   /** Returns the tags with this confinement in place of any other. */

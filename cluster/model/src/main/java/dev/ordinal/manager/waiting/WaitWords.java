@@ -25,7 +25,7 @@ public final class WaitWords {
   private static final String QUARANTINE = "tasks have failed to start, so it is in quarantine";
   private static final String NEEDS_CONTAINERS =
       "The work of a team may not run as a plain process. Add an instance with Docker that suits"
-          + " it, or ask an administrator for the right --use-host and submit it anew.";
+          + " it, or ask an administrator for the right --use-host for the whole team.";
 
   private WaitWords() {}
 

@@ -1,0 +1,77 @@
+package dev.ordinal.manager.timers;
+
+import dev.ordinal.batch.JobHostRight;
+import dev.ordinal.client.AccessRule;
+import dev.ordinal.manager.access.Team;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.catalog.GrantedRights;
+import dev.ordinal.manager.catalog.ServiceRecords;
+import dev.ordinal.manager.catalog.UnplacedRows;
+import dev.ordinal.manager.model.Capabilities;
+import dev.ordinal.manager.model.Confinement;
+import dev.ordinal.manager.model.ResourceName;
+import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.model.Tag;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+/**
+ * Lets a team's work use instances that run plain processes, once the team has the right to use the
+ * host. Work does not record its author, so every member must have that right.
+ */
+public record HostGrants(ClusterStore store, Supplier<List<AccessRule>> rules) implements Runnable {
+  @Override
+  public void run() {
+    Catalog seen = store.latest();
+    for (Team team : GrantedRights.teamsThatUseHost(rules.get())) {
+      if (seen.instanceStates(team.cluster()).stream()
+          .anyMatch(each -> !Capabilities.runsContainers(each.instance()))) {
+        JobHostRight right = new JobHostRight(team.cluster(), team.share());
+        change(right.lackedBy(seen), right::extendTo);
+        extendToServices(seen, team);
+        extendToWaitingTasks(seen, team);
+      }
+    }
+  }
+
+  private void extendToServices(Catalog seen, Team team) {
+    change(
+        seen.services(team.cluster())
+            .filter(Service::isActive)
+            .filter(each -> extended(ServiceRecords.tags(seen, each), team).isPresent())
+            .map(each -> ResourceName.ofService(team.cluster(), each.serviceName()))
+            .toList(),
+        (draft, name) ->
+            extended(draft.tags(name), team).ifPresent(tags -> draft.setTags(name, tags)));
+  }
+
+  private void extendToWaitingTasks(Catalog seen, Team team) {
+    change(
+        UnplacedRows.waiting(seen, team.cluster()).stream()
+            .filter(each -> extended(each.tags(), team).isPresent())
+            .map(each -> each.task().id())
+            .toList(),
+        (draft, id) ->
+            UnplacedRows.waiting(draft, team.cluster(), id)
+                .flatMap(row -> extended(row.tags(), team).map(row::withTags))
+                .ifPresent(row -> UnplacedRows.put(draft, row)));
+  }
+
+  /** Empty unless these are the tags of the team's work, and lack the right. */
+  private static Optional<List<Tag>> extended(List<Tag> tags, Team team) {
+    return Confinement.in(tags)
+        .filter(each -> each.bars(team.share()))
+        .map(each -> each.withHost().addTo(tags));
+  }
+
+  private <T> void change(List<T> items, BiConsumer<Draft, T> change) {
+    for (int done = 0; done < items.size(); ) {
+      List<T> rest = items.subList(done, items.size());
+      done += store.change(draft -> draft.changeSome(rest, change));
+    }
+  }
+}
