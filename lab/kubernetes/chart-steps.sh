@@ -67,11 +67,14 @@ are_ready() {
   done <<<"$all"
 }
 
-# trial NODE CPUS: a dry run of a pod on that node.
-trial() {
-  kubectl run trial --image none --dry-run=server --override-type strategic --overrides \
-    "{\"spec\": {\"nodeName\": \"$1\", \"containers\": [{\"name\": \"trial\", \"resources\": {\"requests\": {\"cpu\": \"$2\"}}}]}}"
+# place NAME NODE CPUS [OPTION...]: creates a pod on that node.
+place() {
+  kubectl run "$1" --image localhost/busybox:1 "${@:4}" --override-type strategic --overrides \
+    "{\"spec\": {\"nodeName\": \"$2\", \"containers\": [{\"name\": \"$1\", \"resources\": {\"requests\": {\"cpu\": \"$3\"}}}]}}"
 }
+
+# trial NODE CPUS
+trial() { place trial "$1" "$2" --dry-run=server; }
 
 denies() { says 'denied the request.*insufficient cpu' trial node1 1000; }
 

@@ -86,8 +86,8 @@ check_store() {
   make_certificates .ordinal.svc
   start_s3
   step "installing"
-  chart install ordinal "${values[@]}" --set "cluster=$(</proc/sys/kernel/random/uuid)" --wait --timeout 5m
-  chart upgrade ordinal --reuse-values
+  chart install ordinal "${values[@]}" --set "start=new,cluster=$(</proc/sys/kernel/random/uuid)" --wait --timeout 5m
+  chart upgrade ordinal --reuse-values --set start=join
   quietly in_store put vegetable leek
   step "draining the leader's node"
   check_hand_over
@@ -105,6 +105,11 @@ check_store() {
   chart install ordinal-webhook --set hold=1s,store.addresses=ordinal:7001,store.secretName=store-client --wait --timeout 5m
   eventually denies
   says kubernetes/node/node1 in_store pools kubernetes/node/ || fail "the webhook does not use this store"
+  step "moving the webhook to a store of its own"
+  chart upgrade ordinal-webhook --set hold=1s
+  eventually says . epoch
+  not says addresses=ordinal k get pods -l app=ordinal-webhook -o yaml >/dev/null || fail "the new store has begun beside the old copies"
+  serves
 }
 
 # manifest NAME: prints it with the image of the test.
@@ -126,5 +131,7 @@ check_manifests() {
   manifest webhook-registration | sed "s/CA_BUNDLE/$(base64 -w 0 webhook-certs/ca.pem)/" | quietly kubectl apply -f -
   eventually denies
   pod_runs
-  check_deleted_namespace
+  step "deleting the namespace"
+  quietly kubectl delete namespace ordinal --wait=false
+  pod_runs
 }

@@ -31,23 +31,59 @@ delete_copies() {
   copies | sed -n "1,$1p" | quietly xargs kubectl --namespace ordinal delete pod --wait=false "${@:2}"
 }
 
-# The registration stays, and its policy is Fail.
+# The registration stays, and its policy is Fail. Kubernetes deletes nothing else in a namespace while one of its pods is stuck.
 check_deleted_namespace() {
   step "deleting the namespace"
+  quietly k patch pod "$(copies | head -n 1)" --patch '{"metadata": {"finalizers": ["example.com/stuck"]}}'
   quietly kubectl delete namespace ordinal --wait=false
-  eventually not k get rolebinding ordinal-webhook
+  eventually trial node1 1000
   says Fail kubectl get validatingwebhookconfiguration ordinal-webhook -o yaml || fail "the registration is gone"
   pod_runs
+}
+
+# The copies share one node, of which each racer asks for two fifths of what they leave.
+check_race() {
+  local n size racers=()
+  size=$((($(kubectl get node node1 -o 'jsonpath={.status.allocatable.cpu}') * 1000 - 750) * 2 / 5))
+  for n in {1..8}; do
+    place "racer-$n" node1 "${size}m" >>race.log 2>&1 &
+    racers+=($!)
+  done
+  wait "${racers[@]}" || true
+  [[ $(grep -c created race.log) == 2 && $(grep -c 'insufficient cpu' race.log) == 6 ]] || fail "not 2 of 8 were admitted: $(<race.log)"
+  quietly kubectl delete pods --all --grace-period 1 --wait=false
 }
 
 check_install() {
   step "installing"
   chart install ordinal-webhook --set failurePolicy=Fail,hold=1s
   serves
+  step "racing"
+  check_race
   step "two pods lose their data"
   replaces_store delete_copies 2 --grace-period 1
   pod_runs
   check_deleted_namespace
+}
+
+check_repairs() {
+  local kind
+  step "installing with a wrong image, and upgrading"
+  chart install ordinal-webhook --set failurePolicy=Fail,hold=1s,image=localhost/none:1,imagePullPolicy=Never
+  eventually says '(.*ErrImageNeverPull){3}' k get pods
+  chart upgrade ordinal-webhook --reuse-values --wait --timeout 5m
+  serves
+  for kind in service deployment; do
+    step "deleting the $kind, and upgrading"
+    quietly k delete "$kind" ordinal-webhook
+    eventually trial node1 1000
+    if [[ $kind == service ]]; then
+      eventually says 'switched off' curl --silent "http://$(pods ordinal-webhook | sed -n '1s/.* //p'):7444/ready"
+    fi
+    pod_runs
+    chart upgrade ordinal-webhook --reuse-values --wait --timeout 5m
+    serves
+  done
 }
 
 # Creates a short job every second.
@@ -93,6 +129,22 @@ phase() {
   step "$1 (so far $count pods, of which the slowest waited $longest ms)"
 }
 
+# keeps_checking COMMAND...: the webhook must deny an oversized pod all the while.
+keeps_checking() {
+  local prober passed
+  rm -f checked
+  while [[ ! -e checked ]]; do
+    if denies >/dev/null; then echo denied; else echo passed; fi
+    sleep 0.5
+  done >trials.log &
+  prober=$!
+  "$@"
+  touch checked
+  wait "$prober"
+  passed=$(grep -c passed trials.log) || true
+  ((passed == 0)) || fail "$passed of $(wc -l <trials.log) oversized pods passed during: $*"
+}
+
 upgrade() {
   chart upgrade ordinal-webhook --set javaOptions=-Xmx900m --wait --timeout 5m
 }
@@ -124,9 +176,9 @@ check_life_cycle() {
   chart install ordinal-webhook --wait --timeout 5m
   serves
   phase "upgrading"
-  keeps_store upgrade
+  keeps_checking keeps_store upgrade
   phase "draining a node"
-  keeps_store drain
+  keeps_checking keeps_store drain
   check_requests
   phase "deleting all pods at once"
   replaces_store delete_copies 3
@@ -268,7 +320,7 @@ check_certificates() {
   keeps_store delete_copies 1
   step "taking the certificate from a Secret"
   issue one
-  keeps_store chart upgrade ordinal-webhook --reuse-values --set certificate.secretName=given --wait --timeout 5m
+  keeps_checking keeps_store chart upgrade ordinal-webhook --reuse-values --set certificate.secretName=given --wait --timeout 5m
   step "that Secret gets another authority"
   issue two
   eventually is_signed_anew one.crt
@@ -276,7 +328,8 @@ check_certificates() {
   serves
   step "only reporting, and only for shared nodes"
   quietly kubectl label node node1 example.com/shared=true
-  chart upgrade ordinal-webhook --reuse-values --set 'reportOnly=true,checkResizes=false,sharedNodes.example\.com/shared=true' --wait --timeout 5m
+  chart upgrade ordinal-webhook --reuse-values --set reportOnly=true,checkResizes=false \
+    --set-string 'sharedNodes.example\.com/shared=true' --wait --timeout 5m
   eventually reports
   quietly trial node1 1000
 }

@@ -167,6 +167,12 @@ def bookings(bound, room, wants):
         "gpu_milli_bound": sum(each[2] for each in taken.values())}
 
 
+def reviews_of_bindings():
+    """Leaves out the one refusal by which the set-up has seen that the webhook is in force."""
+    counts = reviews(1)
+    return counts | {"refused": counts["refused"] - 1}
+
+
 def measure():
     room, wants, creating = json.loads((WORK / "loaded.json").read_text())
     watch = BindWatch()
@@ -189,6 +195,6 @@ def measure():
         "seconds": round(seconds, 2), "pods_per_second": round(len(bound) / seconds, 1),
         "seconds_to_99_percent": round(binds[(len(binds) - 1) * 99 // 100] - binds[0], 2),
         "processor_seconds": {name: round(use.at(binds[-1], name) - use.at(binds[0], name), 2) for name in programs},
-        **({"reviews": reviews(1)} if has_webhook else {}),
+        **({"reviews": reviews_of_bindings()} if has_webhook else {}),
         **bookings(bound, room, wants),
         "seconds_to_create": creating, "watch_resumed": watch.opened - 1}))

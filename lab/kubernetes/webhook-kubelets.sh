@@ -6,7 +6,7 @@
 # Each case prints one line that begins with `holds:`. The functions of webhook_kubelets.py and webhook_outages.py describe them:
 #
 #   race devices jobs preemption rivals unlisted quota resize kubelet   what is admitted, and what is refused
-#   expired silent stale report-only selector                           readiness, and the options that limit the webhook
+#   expired silent stale claims report-only selector                    readiness, and the options that limit the webhook
 #   differential crowd                                                  random workloads, see webhook_workloads.py
 if [[ -z ${CLUSTER:-} ]]; then NODES=3 exec "$(dirname "${BASH_SOURCE[0]}")/kubelets.sh" "${BASH_SOURCE[0]}" "$@"; fi
 PORT=6443 work=$CLUSTER
@@ -37,6 +37,10 @@ kube serving 1
 kube register 1
 for name; do
   case $name in
+  claims)
+    kube with-kubelets no-claims
+    restart_copy
+    ;;
   report-only) restart_copy --report-only ;;
   selector) restart_copy --node-selector kubernetes.io/os=linux,kubernetes.io/hostname=node1 ;;
   esac

@@ -5,7 +5,7 @@ from typing import Any
 
 import webhook_outages
 import webhook_workloads
-from api import Fatal, call, do, get, make_namespace, resource, same, until
+from api import WORK, Fatal, call, do, get, make_namespace, resource, same, until
 from webhook import PATIENCE, reviews
 from webhook_cases import EXEMPT, admitted
 from webhook_pods import (
@@ -82,6 +82,13 @@ def devices() -> str:
                 do("DELETE", f"{PODS}/{name}", gracePeriodSeconds=0)
             until("the devices are free", lambda: not any("allocation" in claim["status"] for claim in get(claims)["items"]), PATIENCE)
     return f"8 racing pods took turns with 4 devices; {len(history.so_far().refused)} were refused"
+
+
+def claims() -> str:
+    """The copy has started without the right to list claims, and gets it now."""
+    same("devices are not checked" in (WORK / "webhook-1.log").read_text(), True, "the log says what is missing")
+    webhook_outages.allow_claims()
+    return devices()
 
 
 def jobs() -> str:
@@ -196,7 +203,7 @@ def kubelet() -> str:
 CASES = {
     "race": race, "devices": devices, "jobs": jobs, "preemption": preemption, "rivals": rivals, "unlisted": unlisted, "quota": quota,
     "resize": move, "kubelet": kubelet,
-    "expired": webhook_outages.expired, "silent": webhook_outages.silent, "stale": webhook_outages.stale,
+    "expired": webhook_outages.expired, "silent": webhook_outages.silent, "stale": webhook_outages.stale, "claims": claims,
     "report-only": webhook_outages.report_only, "selector": webhook_outages.selector,
     "differential": webhook_workloads.differential, "crowd": webhook_workloads.crowd,
 }
@@ -205,6 +212,8 @@ CASES = {
 def run(name: str) -> None:
     if name == "prepare":
         prepare()
+    elif name == "no-claims":
+        webhook_outages.deny_claims()
     elif name in CASES:
         print("holds:", CASES[name](), flush=True)
     else:

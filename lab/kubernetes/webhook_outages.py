@@ -74,10 +74,18 @@ def silent() -> str:
 
 
 def stale() -> str:
-    """The API server answers the copy, but does not let it follow any changes."""
+    """The API server answers the copy, but does not let it watch any changes."""
     rules = get(ROLE)["rules"]
-    do("PATCH", ROLE, {"rules": [rule | {"verbs": ["get"]} for rule in rules]})
+    do("PATCH", ROLE, {"rules": [rule | {"verbs": ["get", "list"]} for rule in rules]})
     return outage("(?i)forbidden", lambda: do("PATCH", ROLE, {"rules": rules}))
+
+
+def deny_claims() -> None:
+    do("PATCH", ROLE, {"rules": [rule | {"verbs": ["get"]} if "resourceclaims" in rule["resources"] else rule for rule in get(ROLE)["rules"]]})
+
+
+def allow_claims() -> None:
+    do("PATCH", ROLE, {"rules": [rule | {"verbs": ["get", "list", "watch"]} for rule in get(ROLE)["rules"]]})
 
 
 def fails_on(node: str) -> None:
@@ -97,6 +105,7 @@ def report_only() -> str:
 
 def selector() -> str:
     """With a --node-selector that matches node1."""
+    same(gauge("shared_nodes"), 1, "the metric of shared nodes")
     refused(trial(101, "node1"), 403, "has insufficient cpu")
     fails_on("node2")
     return "only the selected nodes are checked"

@@ -1,5 +1,5 @@
 # Makes the API server ask the webhook of webhook.yaml. Replace the value of caBundle with the output of
-# `base64 -w 0 webhook-certs/ca.pem`. Deleting this object switches the webhook off.
+# `base64 -w 0 webhook-certs/ca.pem`. Deleting this object switches the webhook off, so delete it before the rest.
 #
 # Generated from the chart ordinal-webhook.
 apiVersion: admissionregistration.k8s.io/v1

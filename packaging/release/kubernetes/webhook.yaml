@@ -102,8 +102,12 @@ metadata:
   name: ordinal-webhook
   namespace: ordinal
   labels: {app: ordinal-webhook}
+  annotations: {ordinal.dev/store: "ordinal:7001"}
 spec:
   replicas: 2
+  strategy:
+    type: RollingUpdate
+    rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
   selector:
     matchLabels: {app: ordinal-webhook}
   template:
@@ -127,11 +131,12 @@ spec:
         runAsGroup: 10001
         fsGroup: 10001
         seccompProfile: {type: RuntimeDefault}
-      # Unlike an anti-affinity, this ignores the pod that a new one replaces.
+      # Unlike an anti-affinity, this ignores the pods that new ones replace.
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
+          matchLabelKeys: [pod-template-hash]
           labelSelector:
             matchLabels: {app: ordinal-webhook}
       containers:

@@ -7,7 +7,7 @@ imagePullSecrets: []
 failurePolicy: Ignore
 # Admits every pod, and only counts and logs those that it would refuse.
 reportOnly: false
-# The labels of the nodes that schedulers share. By default, all nodes are checked.
+# The labels of the nodes that schedulers share. By default, all nodes are checked. Quote `true` and numbers, or use --set-string.
 sharedNodes: {}
 # With `false`, the webhook is not asked when a pod grows in place, so a resize can race with a binding.
 checkResizes: true
@@ -46,7 +46,7 @@ resources:
   limits: {memory: 1536Mi}
 # Further flags for Java, such as -Xmx2g.
 javaOptions: ""
-# In a full cluster, the pods displace others.
+# In a full cluster, the pods displace others. An upgrade needs capacity for two more.
 priorityClassName: system-cluster-critical
 nodeSelector: {}
 # Kubernetes would wait five minutes before it replaces the pod of a lost node.

@@ -6,7 +6,7 @@ imagePullSecrets: []
 # The store's ID: a new UUID. It is required, and must stay the same in every upgrade.
 cluster: ""
 # What a replica does with an empty volume: `new` founds the store, `join` copies the data from the others, and `restore` reads the
-# backup. By default, it is `new` in an installation, and `join` from the first upgrade on.
+# backup. It is required. Change it to `join` as soon as the store runs.
 start: ""
 # With `start: restore`, the options that `backup restore --dry-run` printed, except for --cluster.
 restore: ""
@@ -40,7 +40,8 @@ tls:
 backup:
   # Such as s3://BUCKET/ordinal. Without it, there is no backup.
   destination: ""
-  endpoint: https://s3.example.com
+  # Such as https://s3.example.com.
+  endpoint: ""
   # Further options of `ordinal backup save`. With TLS, add a client's certificate to the Secret, and --tls-cert /secrets/FILE here.
   options: --keep 7d
   resources:

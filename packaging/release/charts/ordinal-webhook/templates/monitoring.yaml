@@ -3,7 +3,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
   name: {{ .Release.Name }}
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ toYaml .Release.Namespace }}
   labels: {{ toJson .Values.monitoring.labels }}
 spec:
   selector:
@@ -17,8 +17,16 @@ apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
   name: {{ .Release.Name }}
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ toYaml .Release.Namespace }}
   labels: {{ toJson .Values.monitoring.labels }}
 spec:
   {{- .Files.Get "alerts.yaml" | trim | nindent 2 }}
+        # Without any pod, the rules above have no series.
+        - alert: OrdinalWebhookHasNoPods
+          expr: absent(up{job="ordinal-webhook"})
+          for: 3m
+          labels: {severity: critical}
+          annotations:
+            summary: "No pod of the webhook runs, so pods are bound unchecked or not at all. See the events of its Deployment."
+            manual: kubernetes.md#failures
 {{- end }}

@@ -9,7 +9,7 @@ webhooks:
     failurePolicy: {{ .Values.failurePolicy }}
     timeoutSeconds: 10
     clientConfig:
-      service: {namespace: {{ .Release.Namespace }}, name: {{ .Release.Name }}}
+      service: {namespace: {{ toYaml .Release.Namespace }}, name: {{ .Release.Name }}}
       {{- with .Values.certificate.mounted.caBundle }}
       caBundle: {{ . }}
       {{- end }}

@@ -28,7 +28,7 @@ metadata:
   name: {{ $name }}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $name }}}
 subjects:
-  - {kind: ServiceAccount, name: {{ $name }}, namespace: {{ .Release.Namespace }}}
+  - {kind: ServiceAccount, name: {{ $name }}, namespace: {{ toYaml .Release.Namespace }}}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -39,10 +39,25 @@ rules:
     resources: [reviews]
     verbs: [answer]
   {{- if $manages }}
+  # The pods give up that right when a part of the release is deleted.
+  - apiGroups: [""]
+    resources: [namespaces]
+    resourceNames: [{{ toYaml .Release.Namespace }}]
+    verbs: [get]
+  - apiGroups: ["", apps]
+    resources: [services, deployments]
+    resourceNames: [{{ $name }}]
+    verbs: [get]
+  - apiGroups: [rbac.authorization.k8s.io]
+    resources: [rolebindings]
+    resourceNames: [{{ $name }}]
+    verbs: [delete]
+  {{- if include "webhook.hasAuthority" . }}
   - apiGroups: [""]
     resources: [secrets]
     resourceNames: [{{ $name }}-authority]
     verbs: [get, update]
+  {{- end }}
   {{- with .Values.certificate.secretName }}
   - apiGroups: [""]
     resources: [secrets]
@@ -62,4 +77,4 @@ kind: RoleBinding
 {{ include "webhook.metadata" . }}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $name }}}
 subjects:
-  - {kind: ServiceAccount, name: {{ $name }}, namespace: {{ .Release.Namespace }}}
+  - {kind: ServiceAccount, name: {{ $name }}, namespace: {{ toYaml .Release.Namespace }}}

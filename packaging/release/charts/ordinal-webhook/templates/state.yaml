@@ -1,11 +1,11 @@
 {{- /* The pods fill these in. The chart creates them, because a right to create cannot be limited to a name. */}}
-{{- if not .Values.certificate.mounted.file }}
+{{- if include "webhook.hasAuthority" . }}
 ---
 apiVersion: v1
 kind: Secret
 metadata:
   name: {{ .Release.Name }}-authority
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ toYaml .Release.Namespace }}
 {{- end }}
 {{- if not .Values.store.addresses }}
 ---

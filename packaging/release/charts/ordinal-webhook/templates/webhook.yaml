@@ -1,7 +1,8 @@
 {{- include "webhook.check" . }}
 {{- $name := .Release.Name }}
 {{- $store := .Values.store }}
-{{- $certificate := .Values.certificate -}}
+{{- $certificate := .Values.certificate }}
+{{- $before := lookup "apps/v1" "Deployment" .Release.Namespace $name | dig "metadata" "annotations" "ordinal.dev/store" $store.addresses -}}
 apiVersion: v1
 kind: Service
 {{ include "webhook.metadata" . }}
@@ -24,15 +25,22 @@ spec:
 apiVersion: apps/v1
 kind: Deployment
 {{ include "webhook.metadata" . }}
+  annotations: {ordinal.dev/store: {{ quote $store.addresses }}}
 spec:
-  {{- if $store.addresses }}
-  replicas: {{ $store.copies }}
-  {{- else }}
-  replicas: 3
-  # A new pod takes the place of an old one in the store, so it cannot be ready before that one has ended.
+  replicas: {{ $store.addresses | empty | ternary 3 $store.copies }}
   strategy:
-    rollingUpdate: {maxSurge: 0, maxUnavailable: 1}
-  {{- end }}
+    {{- if ne $before $store.addresses }}
+    # Two stores must never admit pods at the same time.
+    type: Recreate
+    {{- else if $store.addresses }}
+    type: RollingUpdate
+    rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
+    {{- else }}
+    # A new pod takes the place of an old one in the store, so it cannot be ready before that one has ended. If the old pods are
+    # broken, it takes three new ones to begin a store.
+    type: RollingUpdate
+    rollingUpdate: {maxSurge: 2, maxUnavailable: 1}
+    {{- end }}
   selector:
     matchLabels: {app: {{ $name }}}
   template:
@@ -59,11 +67,12 @@ spec:
         runAsGroup: 10001
         fsGroup: 10001
         seccompProfile: {type: RuntimeDefault}
-      # Unlike an anti-affinity, this ignores the pod that a new one replaces.
+      # Unlike an anti-affinity, this ignores the pods that new ones replace.
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
+          matchLabelKeys: [pod-template-hash]
           labelSelector:
             matchLabels: {app: {{ $name }}}
       containers:

@@ -1,5 +1,5 @@
 {{- define "ordinal.start" -}}
-{{ .Values.start | default (ternary "new" "join" .Release.IsInstall) }}
+{{ required "start is missing: set it to new for a new store, and to join once that runs" .Values.start }}
 {{- end }}
 
 {{- define "ordinal.peers" -}}

@@ -123,13 +123,14 @@ spec:
           # from starting until its pod is deleted. An emptyDir would make `kubectl drain` refuse.
           env:
             - {name: ORDINAL_HALT_FILE, value: /dev/shm/halted}
+            - {name: MORE_OPTIONS, value: {{ quote .Values.options }}}
           command:
             - bash
             - -euc
             - |
               exec /ordinal/config/supervise server --dir /data/replica --node $((${HOSTNAME##*-} + 1)) --join "$STORE_peers" \
                 --address "$HOSTNAME.{{ $peers }}:7101/$HOSTNAME.{{ $peers }}:7001" \
-                --listen-peers 0.0.0.0:7101 --listen-clients 0.0.0.0:7001 ${STORE_options:-}{{ with .Values.options }} {{ . }}{{ end }}
+                --listen-peers 0.0.0.0:7101 --listen-clients 0.0.0.0:7001 ${STORE_options:-} $MORE_OPTIONS
           ports:
             - {name: peers, containerPort: 7101}
             - {name: clients, containerPort: 7001}

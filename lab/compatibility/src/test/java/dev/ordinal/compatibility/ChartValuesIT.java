@@ -1,6 +1,7 @@
 package dev.ordinal.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.testbed.Program;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What the Helm charts make of their values, without a cluster. */
 @Tag("packages")
 class ChartValuesIT {
-  private static final String CLUSTER = "cluster=6f1c0a52-9d3e-4a7b-8f21-5f0c9b7e1d44";
+  private static final String CLUSTER = "start=new,cluster=6f1c0a52-9d3e-4a7b-8f21-5f0c9b7e1d44";
 
   @BeforeEach
   void requireHelm() {
@@ -43,37 +44,52 @@ class ChartValuesIT {
 
   @Test
   void theWebhookLetsPodsPassByDefaultAndNeedsNoVolume() throws Exception {
-    assertThat(helm(0, "template w ordinal-webhook"))
+    assertThat(helm(0, "template w ordinal-webhook -n o"))
         .contains("failurePolicy: Ignore", "replicas: 3", "pods/resize")
         .doesNotContain("volumes:");
-    assertThat(helm(0, "template w ordinal-webhook --set checkResizes=false"))
+    assertThat(helm(0, "template w ordinal-webhook -n o --set checkResizes=false"))
         .doesNotContain("pods/resize");
-    assertThat(helm(0, "template w ordinal-webhook --set monitoring.enabled=true"))
-        .contains("kind: PodMonitor", "alert: OrdinalWebhookIsDown")
+    assertThat(helm(0, "template w ordinal-webhook -n o --set monitoring.enabled=true"))
+        .contains("kind: PodMonitor", "alert: OrdinalWebhookIsDown", "absent(up")
         .doesNotContain("alert: OrdinalReplicaDown");
   }
 
   @Test
-  void anUpgradeOfTheStoreEndsItsFounding() throws Exception {
-    assertThat(helm(0, "template s ordinal --set " + CLUSTER)).contains("start: new");
-    assertThat(helm(0, "template s ordinal --is-upgrade --set " + CLUSTER)).contains("start: join");
+  void theWebhookNeedsANamespaceOfItsOwn() throws Exception {
+    assertThat(helm(1, "template w ordinal-webhook")).contains("add --namespace ordinal");
+  }
+
+  @Test
+  void textStaysText() throws Exception {
+    assertThat(helm(0, "template w ordinal-webhook -n 123"))
+        .contains("namespace: \"123\"")
+        .doesNotContain("namespace: 123");
+    assertThat(helm(0, "template s ordinal --set options=a;b," + CLUSTER).lines())
+        .filteredOn(line -> line.contains("a;b"))
+        .singleElement(STRING)
+        .endsWith("value: \"a;b\"}");
   }
 
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
-        "ordinal|image=x|cluster is missing",
+        "ordinal|start=new|cluster is missing",
+        "ordinal|" + CLUSTER + ",start=|start is missing",
+        "ordinal|" + CLUSTER + ",backup.destination=s3://b/p|needs backup.endpoint",
         "ordinal|cluster=1234-x|does not match pattern",
         "ordinal|" + CLUSTER + ",start=restore|needs restore",
         "ordinal|" + CLUSTER + ",start=restore,restore=x|needs backup.destination",
         "ordinal|" + CLUSTER + ",restore=x|has no effect",
         "ordinal-webhook|failurPolicy=Fail|failurPolicy",
         "ordinal-webhook|failurePolicy=Fail,reportOnly=true|set failurePolicy to Ignore",
+        "ordinal-webhook|store.copies=5|set store.addresses too",
+        "ordinal-webhook|store.addresses=a:1,store.key=k|set store.secretName too",
+        "ordinal-webhook|sharedNodes.pool=20240101|want string",
         "ordinal-webhook|store.secretName=x|set store.addresses too",
         "ordinal-webhook|certificate.mounted.file=x|needs its file and its caBundle"
       })
   void valuesThatCannotWorkAreRefused(String chart, String values, String advice) throws Exception {
-    assertThat(helm(1, "template r %s --set %s".formatted(chart, values))).contains(advice);
+    assertThat(helm(1, "template r %s -n o --set %s".formatted(chart, values))).contains(advice);
   }
 }

@@ -18,13 +18,14 @@ class ChartsIT {
 
   @Tag("long")
   @ParameterizedTest
-  @ValueSource(strings = {"life-cycle", "failures", "certificates", "store", "manifests"})
+  @ValueSource(
+      strings = {"life-cycle", "failures", "certificates", "repairs", "store", "manifests"})
   void theCaseHolds(String name) throws Exception {
     check(name);
   }
 
   private static void check(String name) throws Exception {
-    LabScript.requireFolder("KUBELET_TOOLS", "ORDINAL_KUBERNETES");
+    LabScript.requireKubelets();
     assertThat(LabScript.run("lab/kubernetes/charts.sh", name)).contains(name + " holds\n");
   }
 }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.ordinal.testbed.Ordinal;
 import dev.ordinal.testbed.Program;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
@@ -19,6 +21,14 @@ final class LabScript {
     assumeTrue(
         System.getenv(folder) != null || "required".equals(System.getenv(variable)),
         "skipped: " + folder + " does not name the folder of the programs");
+  }
+
+  /** Also skips the test on a kernel that cannot run lab/kubernetes/kubelets.sh. */
+  static void requireKubelets() {
+    requireFolder("KUBELET_TOOLS", "ORDINAL_KUBERNETES");
+    assumeTrue(
+        Files.isDirectory(Path.of("/sys/fs/cgroup/memory")),
+        "skipped: the test's kubelets need version 1 of control groups");
   }
 
   /**

@@ -23,7 +23,7 @@ class WebhookKubeletsIT {
   @Test
   @Tag("long")
   void itLeavesToKubernetesWhatItCannotOrShallNotDecide() throws Exception {
-    assertHold("expired silent stale report-only selector");
+    assertHold("expired silent stale claims report-only selector");
   }
 
   @Test
@@ -34,7 +34,7 @@ class WebhookKubeletsIT {
 
   private static void assertHold(String cases) throws Exception {
     LabScript.requireFolder("K8S_BIN", "ORDINAL_KUBERNETES");
-    LabScript.requireFolder("KUBELET_TOOLS", "ORDINAL_KUBERNETES");
+    LabScript.requireKubelets();
     LabScript.requireFolder("ETCD_BIN", "ORDINAL_ETCD");
     assertThat(LabScript.run("-c", "lab/kubernetes/webhook-kubelets.sh " + cases).lines())
         .filteredOn(line -> line.startsWith("holds: "))

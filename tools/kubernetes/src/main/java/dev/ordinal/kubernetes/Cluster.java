@@ -57,7 +57,8 @@ final class Cluster implements AutoCloseable {
   private final Map<Task, String> failures = new ConcurrentHashMap<>();
 
   private volatile long answeredNanos = System.nanoTime() - SILENCE_MAX.toNanos();
-  private volatile boolean knowsKinds;
+  private boolean hasStarted;
+  private String claimsRefusal = "";
 
   private interface Task {
     void run() throws InterruptedException;
@@ -83,10 +84,15 @@ final class Cluster implements AutoCloseable {
   /** Fills the cache and keeps it current. {@code changed} must not block. */
   void follow(Consumer<Subject> changed) {
     repeat(() -> {
-      if (!knowsKinds) {
-        chooseKinds();
-        reflectors.forEach(each -> repeat(() -> each.followAWhile(seen -> note(seen, changed))));
-        knowsKinds = true;
+      if (!hasStarted) {
+        add(new Reflector<>(NodeName.class, client.nodes(), this::summary), changed);
+        add(new Reflector<>(PodName.class, client.pods().inAnyNamespace(), PodState::of), changed);
+        hasStarted = true;
+      }
+      // The API for claims, or the right to it, may come later.
+      if (!followsClaims() && mayReadClaims()) {
+        var claims = client.resources(ResourceClaim.class).inAnyNamespace();
+        add(new Reflector<>(ClaimName.class, claims, ClaimState::of), changed);
       }
       long began = System.nanoTime();
       Observation _ = get(HEARTBEAT);
@@ -94,14 +100,9 @@ final class Cluster implements AutoCloseable {
     });
   }
 
-  private void chooseKinds() {
-    boolean hasClaims = mayReadClaims();
-    reflectors.add(new Reflector<>(NodeName.class, client.nodes(), this::summary));
-    reflectors.add(new Reflector<>(PodName.class, client.pods().inAnyNamespace(), PodState::of));
-    if (hasClaims) {
-      var claims = client.resources(ResourceClaim.class).inAnyNamespace();
-      reflectors.add(new Reflector<>(ClaimName.class, claims, ClaimState::of));
-    }
+  private void add(Reflector<?> reflector, Consumer<Subject> changed) {
+    reflectors.add(reflector);
+    repeat(() -> reflector.followAWhile(seen -> note(seen, changed)));
   }
 
   private boolean mayReadClaims() {
@@ -115,7 +116,11 @@ final class Cluster implements AutoCloseable {
           && e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
         throw e;
       }
-      LOG.warn("devices are not checked: {}", describe(client, e));
+      String why = describe(client, e);
+      if (!why.equals(claimsRefusal)) {
+        LOG.warn("devices are not checked: {}", why);
+      }
+      claimsRefusal = why;
       return false;
     }
   }
@@ -182,8 +187,16 @@ final class Cluster implements AutoCloseable {
     return reflectors;
   }
 
-  boolean follows(Subject subject) {
-    return reflectors.stream().anyMatch(each -> each.covers(subject));
+  boolean followsClaims() {
+    return reflectors.stream().anyMatch(each -> each.kind() == ClaimName.class);
+  }
+
+  long sharedNodes() {
+    return reflectors.stream()
+        .filter(each -> each.kind() == NodeName.class)
+        .flatMap(each -> each.cache().values().stream())
+        .filter(each -> each instanceof NodeState node && node.isShared())
+        .count();
   }
 
   Stream<Subject> cachedSubjects() {
@@ -192,7 +205,7 @@ final class Cluster implements AutoCloseable {
 
   Observation cached(Subject subject) {
     for (Reflector<?> each : reflectors) {
-      if (each.covers(subject)) {
+      if (each.kind().isInstance(subject)) {
         return each.cache().getOrDefault(subject, new Missing(subject));
       }
     }

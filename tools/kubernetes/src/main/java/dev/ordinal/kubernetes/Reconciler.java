@@ -181,7 +181,7 @@ final class Reconciler implements AutoCloseable {
     correction
         .ledger()
         .subjects()
-        .filter(kind::covers)
+        .filter(kind.kind()::isInstance)
         .forEach(subject -> all.putIfAbsent(subject, new Missing(subject)));
     boolean _ = correctAll(correction, all.values());
   }

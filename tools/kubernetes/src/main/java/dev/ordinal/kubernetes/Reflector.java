@@ -36,6 +36,8 @@ final class Reflector<R extends HasMetadata> {
   private final Map<Subject, Observation> cache = new ConcurrentHashMap<>();
   private volatile long currentNanos = System.nanoTime() - AGE_MAX.toNanos();
 
+  private long listedNanos = currentNanos;
+
   /** Where the next watch begins; empty if the objects must be listed first. */
   private volatile String version = "";
 
@@ -50,8 +52,8 @@ final class Reflector<R extends HasMetadata> {
     this.summary = summary;
   }
 
-  boolean covers(Subject subject) {
-    return kind.isInstance(subject);
+  Class<? extends Subject> kind() {
+    return kind;
   }
 
   Map<Subject, Observation> cache() {
@@ -59,7 +61,11 @@ final class Reflector<R extends HasMetadata> {
   }
 
   boolean isFresh() {
-    return System.nanoTime() - currentNanos < AGE_MAX.toNanos();
+    return isRecent(currentNanos);
+  }
+
+  private static boolean isRecent(long nanos) {
+    return System.nanoTime() - nanos < AGE_MAX.toNanos();
   }
 
   /** Reads all objects from the API server. */
@@ -83,14 +89,14 @@ final class Reflector<R extends HasMetadata> {
 
   /** Follows the objects for the time of one watch. {@code changed} must not block. */
   void followAWhile(Consumer<Observation> changed) throws InterruptedException {
-    if (version.isEmpty() || !isFresh()) {
+    if (version.isEmpty() || !(isFresh() || isRecent(listedNanos))) {
       Listing listing = list();
       List.copyOf(cache.keySet()).stream()
           .filter(subject -> !listing.objects().containsKey(subject))
           .forEach(subject -> put(new Missing(subject), changed));
       listing.objects().values().forEach(seen -> put(seen, changed));
       version = listing.version();
-      currentNanos = System.nanoTime();
+      listedNanos = System.nanoTime();
     }
     ListOptions options = new ListOptions();
     options.setResourceVersion(version);
@@ -98,6 +104,10 @@ final class Reflector<R extends HasMetadata> {
     long began = System.nanoTime();
     Events events = new Events(changed);
     try (Watch _ = api.watch(options, events)) {
+      // Without a watch, a list is outdated at once.
+      if (listedNanos - currentNanos > 0) {
+        currentNanos = listedNanos;
+      }
       if (!events.ended.await(WATCH.toNanos(), TimeUnit.NANOSECONDS)) {
         currentNanos = began;
       }

@@ -126,10 +126,9 @@ record Reviewer(Cluster cluster, Admitter admitter) {
     if (!before.isValid()) {
       return Optional.of(Denial.forbidden(before.subject() + " has an invalid name or UID"));
     }
-    if (cluster.problem().isEmpty() && !cluster.follows(before.subject())) {
+    if (cluster.problem().isEmpty() && !cluster.followsClaims()) {
       throw new IllegalStateException(
-          "Ordinal's webhook could not list resourceclaims when it started;"
-              + " grant it that right, and restart it");
+          "Ordinal's webhook cannot list resourceclaims; grant it that right");
     }
     var wanted = new ClaimState(before.subject(), before.uid(), before.version(), after.devices());
     return admitter.admit(wanted, isDryRun).map(Denial::forbidden);

@@ -64,6 +64,7 @@ public final class Webhook implements AutoCloseable {
         "certificate.remaining.seconds",
         "Time until its certificate expires",
         validity::remainingSeconds);
+    metrics.gauge("shared.nodes", "Nodes whose pods it checks", cluster::sharedNodes);
     Reviewer reviewer = new Reviewer(cluster, new Admitter(cluster, store, reconciler, readiness));
     Routes routes = new Routes(reviewer, readiness, options.onlyReports(), metrics);
     reviews =

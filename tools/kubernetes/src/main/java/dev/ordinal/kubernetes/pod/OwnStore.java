@@ -89,12 +89,21 @@ final class OwnStore implements AutoCloseable {
     if (!step.problem().equals(objection)) {
       LOG.info(step.problem().orElse("its replica is a voter"));
     }
+    if (condition == Condition.UNSOUND && isReplaced(step)) {
+      LOG.warn("its replica has no leader; the pods must reach each other on ports 7001 and 7101");
+    }
     objection = step.problem();
     if (objection.isPresent() || !step.replica().equals(wanted)) {
       permit = new Permit.Denied(objection.orElse("its replica is starting"));
     }
     wanted = step.replica();
     return step.write();
+  }
+
+  /** Whether an empty replica replaces the present one, in the same store. */
+  private boolean isReplaced(Step step) {
+    return !step.replica().equals(wanted)
+        && step.replica().map(Assignment::epoch).equals(wanted.map(Assignment::epoch));
   }
 
   /** Starts each assignment only once: a founder must not begin again without its votes. */

@@ -3,6 +3,7 @@ package dev.ordinal.kubernetes.pod;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import dev.ordinal.client.tls.Pem;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.server.certificate.CertificateFolder.Authority;
 import dev.ordinal.server.files.Folders;
@@ -19,9 +20,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,20 +40,32 @@ final class PodCertificates {
   private final Path ownFile;
   private final Path givenFile;
   private final OwnCertificate own;
+  private final boolean holdsReplica;
+  private final TrustBundle bundle = new TrustBundle();
   private final Chore rounds = new Chore("renew its certificates", ROUND, this::round);
   private final CountDownLatch written = new CountDownLatch(1);
   private String given = "";
   private volatile boolean isTrusted;
 
-  /** {@code givenSecret} has the certificate for the API server; null uses the pod's own. */
+  /**
+   * @param replicaIp the address of the pod's replica; empty if it holds none
+   * @param givenSecret has the certificate for the API server; null uses the pod's own
+   */
   PodCertificates(
-      KubernetesClient client, Release release, String ip, @Nullable String givenSecret, Path dir) {
+      KubernetesClient client,
+      Release release,
+      Optional<String> replicaIp,
+      @Nullable String givenSecret,
+      Path dir) {
     this.client = client;
     this.release = release;
     this.givenSecret = givenSecret;
     this.ownFile = dir.resolve("own.pem");
     this.givenFile = dir.resolve("given.pem");
-    this.own = new OwnCertificate(ownFile, List.of(release.host(), ip));
+    this.own =
+        new OwnCertificate(
+            ownFile, Stream.concat(Stream.of(release.host()), replicaIp.stream()).toList());
+    this.holdsReplica = replicaIp.isPresent();
   }
 
   /** Waits until the files exist. The log says what is missing. */
@@ -77,17 +90,25 @@ final class PodCertificates {
   }
 
   private void round() {
+    if (givenSecret != null && holdsReplica) {
+      String _ = renewOwn();
+    }
+    String trusted = givenSecret == null ? renewOwn() : copy(givenSecret);
+    written.countDown();
+    publish(trusted);
+  }
+
+  /** Returns the authority. */
+  private String renewOwn() {
     Authority authority = authority();
     own.renew(authority, Instant.now());
-    String trusted = givenSecret == null ? authority.certificate() : copy(givenSecret);
-    written.countDown();
-    publish(encode(trusted));
+    return authority.certificate();
   }
 
   private Authority authority() {
     Secret secret = secret(release.authoritySecret());
     if (secret == null) {
-      throw release.lacks("Secret", release.authoritySecret());
+      throw new IllegalStateException(release.lacks("Secret", release.authoritySecret()));
     }
     Authority stored =
         secret.getData().isEmpty()
@@ -124,6 +145,7 @@ final class PodCertificates {
           "the Secret %s/%s does not exist yet".formatted(release.namespace(), name));
     }
     String authority = field(secret, AUTHORITY);
+    var _ = new Pem(Path.of(name, AUTHORITY), authority).certificates(); // Checks its form.
     String text = field(secret, "tls.key") + "\n" + field(secret, "tls.crt");
     if (!text.equals(given)) {
       try {
@@ -137,7 +159,7 @@ final class PodCertificates {
   }
 
   /** An operator may have deleted the registration, to switch the webhook off. */
-  private void publish(String bundle) {
+  private void publish(String authority) {
     var registration =
         client
             .admissionRegistration()
@@ -145,16 +167,20 @@ final class PodCertificates {
             .validatingWebhookConfigurations()
             .withName(release.name());
     var found = registration.get();
-    if (found != null
-        && !bundle.equals(found.getWebhooks().getFirst().getClientConfig().getCaBundle())) {
-      isTrusted = false;
-      var _ =
-          registration.patch(
-              PatchContext.of(PatchType.JSON),
-              """
-              [{"op": "add", "path": "/webhooks/0/clientConfig/caBundle", "value": "%s"}]\
-              """
-                  .formatted(bundle));
+    if (found != null) {
+      String stored = found.getWebhooks().getFirst().getClientConfig().getCaBundle();
+      String published = stored == null ? "" : decode(stored);
+      String next = bundle.next(published, authority, Instant.now());
+      isTrusted = TrustBundle.trusts(published, authority);
+      if (!next.equals(published)) {
+        var _ =
+            registration.patch(
+                PatchContext.of(PatchType.JSON),
+                """
+                [{"op": "add", "path": "/webhooks/0/clientConfig/caBundle", "value": "%s"}]\
+                """
+                    .formatted(encode(next)));
+      }
     }
     isTrusted = true;
   }
@@ -169,7 +195,11 @@ final class PodCertificates {
       throw new IllegalStateException(
           "the Secret %s lacks the key %s".formatted(secret.getMetadata().getName(), key));
     }
-    return new String(Base64.getDecoder().decode(value), UTF_8);
+    return decode(value);
+  }
+
+  private static String decode(String base64) {
+    return new String(Base64.getDecoder().decode(base64), UTF_8);
   }
 
   private static String encode(String text) {

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -104,28 +105,33 @@ public final class PodMain extends Verb {
     Release release = new Release(namespace, name);
     // The container's own files, which a restart discards.
     Path dir = Files.createTempDirectory("ordinal-pod-");
-    PodCertificates certificates = new PodCertificates(client, release, ip, certificateSecret, dir);
+    Removal removal = new Removal(client, release);
+    removal.start();
+    Optional<String> replicaIp = Optional.of(ip).filter(_ -> addresses.isEmpty());
+    PodCertificates certificates =
+        new PodCertificates(client, release, replicaIp, certificateSecret, dir);
     certificates.start();
     Runnable stop =
         addresses.isEmpty()
-            ? withOwnStore(new SeatLease(client, release), certificates, dir)
-            : withExistingStore(certificates);
+            ? withOwnStore(new SeatLease(client, release), certificates, removal, dir)
+            : withExistingStore(certificates, removal);
     return serve(options.greeting(), new GracefulStop(stop, STOP_MAX));
   }
 
   /** Returns what stops it. */
-  private Runnable withExistingStore(PodCertificates certificates) {
+  private Runnable withExistingStore(PodCertificates certificates, Removal removal) {
     Webhook webhook =
         Webhook.start(
             options,
             new TlsCredentials(certificates.forApiServer()),
             () -> OrdinalClient.builder(addresses),
-            certificates::problem);
+            () -> removal.problem().or(certificates::problem));
     return webhook::close;
   }
 
   /** Returns what stops it. */
-  private Runnable withOwnStore(SeatLease lease, PodCertificates certificates, Path dir) {
+  private Runnable withOwnStore(
+      SeatLease lease, PodCertificates certificates, Removal removal, Path dir) {
     PodReplica replica =
         new PodReplica(dir.resolve("replica"), ip, certificates.forStore(), lease.release().host());
     OwnStore store = new OwnStore(lease, new Occupant(newId(), ip, PodMain::newId), replica);
@@ -137,7 +143,7 @@ public final class PodMain extends Verb {
             () ->
                 OrdinalClient.builder(List.of(replica.clientAddress()))
                     .tls(certificates.forStore()),
-            () -> store.problem().or(certificates::problem));
+            () -> removal.problem().or(store::problem).or(certificates::problem));
     store.start(webhook::reconnect);
     return () -> {
       webhook.close();

@@ -11,9 +11,8 @@ record Release(String namespace, String name) {
     return name + "-authority";
   }
 
-  IllegalStateException lacks(String kind, String object) {
-    return new IllegalStateException(
-        "the %s %s/%s does not exist; 'helm upgrade' creates it again"
-            .formatted(kind, namespace, object));
+  String lacks(String kind, String object) {
+    return "the %s %s/%s does not exist; 'helm upgrade' creates it again"
+        .formatted(kind, namespace, object);
   }
 }

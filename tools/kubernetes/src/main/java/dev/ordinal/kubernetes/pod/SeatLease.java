@@ -34,7 +34,7 @@ record SeatLease(KubernetesClient client, Release release) {
     var leases = client.leases().inNamespace(release.namespace());
     Lease lease = leases.withName(release.name()).get();
     if (lease == null) {
-      throw release.lacks("Lease", release.name());
+      throw new IllegalStateException(release.lacks("Lease", release.name()));
     }
     String text = lease.getMetadata().getAnnotations().get(ANNOTATION);
     Seating read =
