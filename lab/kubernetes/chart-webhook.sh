@@ -142,7 +142,8 @@ keeps_checking() {
   touch checked
   wait "$prober"
   passed=$(grep -c passed trials.log) || true
-  ((passed == 0)) || fail "$passed of $(wc -l <trials.log) oversized pods passed during: $*"
+  ((passed == 0)) || fail "$passed of $(wc -l <trials.log) oversized pods passed during '$*':
+$(grep '^W.*failing open' apiserver.log | tail -n 5)"
 }
 
 upgrade() {
