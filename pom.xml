@@ -35,6 +35,7 @@
     <module>cluster</module>
     <module>store-local</module>
     <module>store-embedded</module>
+    <module>tools/console</module>
     <module>tools/backup</module>
     <module>tools/cli</module>
     <module>tools/kubernetes</module>
@@ -348,6 +349,11 @@
       <dependency>
         <groupId>dev.ordinal</groupId>
         <artifactId>ordinal-ecs-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordinal</groupId>
+        <artifactId>ordinal-store-console</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

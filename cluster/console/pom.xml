@@ -9,8 +9,8 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ordinal-console</artifactId>
-  <name>Ordinal: console</name>
-  <description>The web console</description>
+  <name>Ordinal: console of clusters</name>
+  <description>The web console with the pages of clusters</description>
 
   <dependencies>
     <dependency>
@@ -47,11 +47,7 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-http</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-codec-http</artifactId>
+      <artifactId>ordinal-store-console</artifactId>
     </dependency>
     <dependency>
       <groupId>tools.jackson.core</groupId>
@@ -72,14 +68,6 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>preact</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>uplot</artifactId>
     </dependency>
   </dependencies>
 </project>

@@ -28,6 +28,10 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-kubernetes</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-store-server</artifactId>
     </dependency>
   </dependencies>

@@ -1,46 +1,25 @@
 package dev.ordinal.console;
 
-import com.google.common.net.HostAndPort;
-import dev.ordinal.client.tls.Encryption;
-import dev.ordinal.client.tls.HttpTls;
 import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.common.ListenFailure;
-import dev.ordinal.console.access.Logins;
-import dev.ordinal.console.http.ConsoleRoutes;
-import dev.ordinal.console.http.Proofs;
-import dev.ordinal.console.page.LiveLogs;
-import dev.ordinal.console.source.Sources;
-import dev.ordinal.http.HttpLimits;
-import dev.ordinal.http.HttpListener;
-import dev.ordinal.http.OriginCheck;
+import dev.ordinal.console.cluster.page.ClusterPages;
+import dev.ordinal.console.server.ConsoleServer;
 import dev.ordinal.local.LocalConsole;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.channel.ManagerChannels;
 import dev.ordinal.manager.client.AwsEnvironment;
 import dev.ordinal.manager.client.ManagerAddresses;
 import dev.ordinal.manager.program.Signer;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.security.cert.CertificateParsingException;
-import java.security.cert.X509Certificate;
-import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
-/** A running console: the web server for one store. */
+/** A running console with the pages of clusters. */
 public final class Console implements LocalConsole {
-  /** The types of subject alternative names that are host names and IP addresses (RFC 5280). */
-  private static final Set<Integer> HOST_NAME_TYPES = Set.of(2, 7);
-
-  private final Sources sources;
-  private final Logins logins;
-  private final HttpListener listener;
-  private final String url;
+  private final ConsoleServer server;
 
   /**
    * How a console runs.
@@ -57,21 +36,11 @@ public final class Console implements LocalConsole {
       Optional<Managers> managers,
       boolean keepsMirrors) {
     public Settings {
-      boolean isProtected = login.flatMap(Login::tls).isPresent();
-      if (!listen.getAddress().isLoopbackAddress() && !isProtected) {
-        throw new IllegalArgumentException(
-            "others can reach %s, so the console needs --login and --tls-cert to listen there"
-                .formatted(listen.getHostString()));
-      }
+      ConsoleServer.Settings _ = ofServer(store, listen, login);
     }
   }
 
-  /**
-   * Viewers must log in.
-   *
-   * @param tls the console's certificate, and the authorities of viewers' certificates
-   * @param hosts the console's names beside those in its certificate
-   */
+  /** Viewers must log in, as {@link ConsoleServer.Login} describes. */
   public record Login(Optional<TlsCredentials> tls, Set<String> hosts) {}
 
   /** Cluster managers, and the access key for them. */
@@ -87,33 +56,23 @@ public final class Console implements LocalConsole {
   }
 
   private Console(Settings settings, Optional<ClusterStore> shared) {
-    Optional<TlsCredentials> tls = settings.login().flatMap(Login::tls);
-    OriginCheck origins = OriginCheck.forBrowsers(hosts(settings));
-    this.sources = new Sources(settings.store(), settings.keepsMirrors(), shared);
-    this.logins = new Logins(settings.store(), mode(settings));
-    ConsoleRoutes routes =
-        new ConsoleRoutes(
-            origins,
-            logins,
-            sources,
-            new LiveLogs(sources, settings.managers().map(Managers::channels)));
-    try {
-      this.listener =
-          HttpListener.start(
-              settings.listen(),
-              tls.map(Proofs::tls).orElseGet(() -> new HttpTls(Encryption.ofProcess())::guard),
-              HttpLimits.ofProcess(),
-              workers -> () -> routes.handler(workers));
-    } catch (RuntimeException failure) {
-      logins.close();
-      sources.close();
-      throw failure;
-    }
-    this.url =
-        (tls.isPresent() ? "https" : HttpTls.scheme())
-            + "://"
-            + HostAndPort.fromParts(settings.listen().getHostString(), listener.port())
-            + logins.linkSuffix();
+    this.server =
+        new ConsoleServer(
+            ofServer(settings.store(), settings.listen(), settings.login()),
+            pages(settings.managers(), settings.keepsMirrors(), shared));
+  }
+
+  /** Throws {@link IllegalArgumentException} if the console must not listen there. */
+  private static ConsoleServer.Settings ofServer(
+      List<String> store, InetSocketAddress listen, Optional<Login> login) {
+    return new ConsoleServer.Settings(
+        store, listen, login.map(each -> new ConsoleServer.Login(each.tls(), each.hosts())));
+  }
+
+  static ClusterPages pages(
+      Optional<Managers> managers, boolean keepsMirrors, Optional<ClusterStore> shared) {
+    boolean signs = managers.filter(Managers::signs).isPresent();
+    return new ClusterPages(managers.map(Managers::channels), signs, keepsMirrors, shared);
   }
 
   /**
@@ -147,68 +106,18 @@ public final class Console implements LocalConsole {
         managers.length == 0
             ? Optional.empty()
             : Optional.of(new Managers(List.of(managers), Optional.empty()));
-    try {
-      return start.apply(new Settings(store, loopback(port), Optional.empty(), channels, false));
-    } catch (ListenFailure inUse) {
-      return start.apply(new Settings(store, loopback(0), Optional.empty(), channels, false));
-    }
+    return ConsoleServer.onLoopback(
+        port,
+        listen -> start.apply(new Settings(store, listen, Optional.empty(), channels, false)));
   }
 
-  /** A console with credentials must not lend them to everybody on its machine. */
-  private static Logins.Mode mode(Settings settings) {
-    if (settings.login().isPresent()) {
-      return Logins.Mode.LOGIN;
-    }
-    boolean hasToken =
-        Stream.of(System.getProperty("ordinal.token.file"), System.getenv("ORDINAL_TOKEN_FILE"))
-            .anyMatch(file -> file != null && !file.isBlank());
-    boolean hasCertificate = Encryption.ofProcess().credentials() != null;
-    boolean hasCredentials =
-        hasToken || hasCertificate || settings.managers().filter(Managers::signs).isPresent();
-    return hasCredentials ? Logins.Mode.LINK : Logins.Mode.OPEN;
-  }
-
-  private static InetSocketAddress loopback(int port) {
-    return new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port);
-  }
-
-  private static Set<String> hosts(Settings settings) {
-    Set<String> hosts = new HashSet<>(Set.of(settings.listen().getHostString()));
-    settings.login().ifPresent(login -> hosts.addAll(login.hosts()));
-    settings
-        .login()
-        .flatMap(Login::tls)
-        .ifPresent(tls -> hosts.addAll(names(tls.chain().getFirst())));
-    return hosts;
-  }
-
-  private static List<String> names(X509Certificate certificate) {
-    try {
-      Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-      return names == null
-          ? List.of()
-          : names.stream()
-              .filter(
-                  name -> name.getFirst() instanceof Integer type && HOST_NAME_TYPES.contains(type))
-              .map(name -> String.valueOf(name.get(1)))
-              .toList();
-    } catch (CertificateParsingException e) {
-      throw new IllegalArgumentException(
-          "the names in --tls-cert are damaged: " + e.getMessage(), e);
-    }
-  }
-
-  /** The address of the first page. Without a login but with credentials, it has a secret. */
   @Override
   public String url() {
-    return url;
+    return server.url();
   }
 
-  /** Requests that wait for the store end first, so that the server need not wait for them. */
   @Override
   public void close() {
-    sources.close();
-    logins.close();
-    listener.close();
+    server.close();
   }
 }

@@ -1,4 +1,4 @@
-/** The web console: its verb, and the server that other programs embed. */
+/** The web console with the pages of clusters: its verb, and the server that programs embed. */
 @NullMarked
 package dev.ordinal.console;
 

@@ -4,6 +4,7 @@ import dev.ordinal.cli.extension.ClusterExtension;
 import dev.ordinal.cli.extension.RightOptions;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.console.Console;
+import dev.ordinal.console.ConsoleMain;
 import dev.ordinal.demo.engine.SchedulerGroup;
 import dev.ordinal.demo.run.SchedulerSettings;
 import dev.ordinal.demo.run.Schedulers;
@@ -11,13 +12,13 @@ import dev.ordinal.demo.stored.EcsRecords;
 import dev.ordinal.demo.workload.PlacementWorkload;
 import dev.ordinal.local.LocalConsole;
 import java.util.List;
+import picocli.CommandLine;
 
 /** The service that the store's command line loads if the cluster manager is installed. */
 public final class ManagerExtension implements ClusterExtension {
   @Override
   public List<String> commands() {
     return List.of(
-        "console",
         "cloud",
         "manager",
         "agent",
@@ -38,6 +39,11 @@ public final class ManagerExtension implements ClusterExtension {
   @Override
   public LocalConsole console(List<String> store, int port) {
     return Console.local(store, port);
+  }
+
+  @Override
+  public CommandLine consoleCommand() {
+    return ConsoleMain.line();
   }
 
   @Override

@@ -27,6 +27,7 @@ final class House {
     "dev.ordinal.consensus.entry..",
     "dev.ordinal.consensus.core..",
     "dev.ordinal.consensus.quorum..",
+    "dev.ordinal.console.cluster.view..",
     "dev.ordinal.console.view..",
     "dev.ordinal.demo.model..",
     "dev.ordinal.ecscli.compose..",

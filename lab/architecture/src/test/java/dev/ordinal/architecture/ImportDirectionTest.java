@@ -33,6 +33,7 @@ class ImportDirectionTest {
             "replay",
             "backup",
             "console",
+            "console.cluster",
             "testkit",
             "chaos",
             "demo",

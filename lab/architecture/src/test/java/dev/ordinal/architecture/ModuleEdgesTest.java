@@ -72,7 +72,8 @@ class ModuleEdgesTest {
   @Test
   void theLowerLayersNeedNoToolsEvenForTheirTests() {
     String upper =
-        "(tools|lab|packaging)/.*|chaos-tests|cluster/(node|cloud|ecs-cli|replay|demo|extension)";
+        "(tools|lab|packaging)/.*|chaos-tests"
+            + "|cluster/(console|node|cloud|ecs-cli|replay|demo|extension)";
     assertThat(modules)
         .filteredOn(module -> !module.folder().matches(upper))
         .isNotEmpty()

@@ -33,8 +33,10 @@ class ScriptLintIT {
                 "--",
                 LINTER,
                 "--deny-warnings",
-                "src/main/resources")
-            .directory(new File("../../cluster/console"))
+                "--config=tools/console/.oxlintrc.json",
+                "tools/console/src/main/resources",
+                "cluster/console/src/main/resources")
+            .directory(new File("../.."))
             .redirectErrorStream(true)
             .start();
     String findings = new String(linter.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -16,7 +16,6 @@ import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.client.tls.TlsSettings;
-import dev.ordinal.console.page.ClusterActions;
 import dev.ordinal.console.page.PageTable;
 import dev.ordinal.console.source.Sources;
 import dev.ordinal.manager.access.ClusterRight;
@@ -138,11 +137,10 @@ class LoginIT {
 
   /** Every request that reads, so that a new one is tested without a change here. */
   private static List<String> allRequests() {
-    try (Sources sources = new Sources(store.addresses(), false, Optional.empty())) {
-      return Stream.concat(
-              new PageTable(sources, new ClusterActions(sources)).names().stream(),
-              Stream.of("logs", "usage"))
-          .toList();
+    try (Sources sources = new Sources(store.addresses(), Optional.empty())) {
+      PageTable pages = new PageTable(sources);
+      Console.pages(Optional.empty(), false, Optional.empty()).addTo(pages, sources);
+      return List.copyOf(pages.names());
     }
   }
 
@@ -154,7 +152,6 @@ class LoginIT {
       assertThat(allRequests())
           .allSatisfy(
               name -> assertThat(stranger.status(name + EVERY_PARAMETER)).as(name).isEqualTo(401));
-      assertThat(stranger.status("live")).isEqualTo(401);
       assertThat(stranger.post("act", "{'action': 'stop'}").statusCode()).isEqualTo(401);
     }
   }
@@ -174,7 +171,7 @@ class LoginIT {
 
   @Test
   void aViewerIsRefusedEverythingOutsideTheirPrefix() {
-    Set<String> forAnyRight = Set.of("pulse", "overview", "moment", "schedulers", "transaction");
+    Set<String> forAnyRight = Set.of("pulse", "live", "overview", "moment", "schedulers", "transaction");
     try (Visitor ann = loggedIn("ann")) {
       for (String name : allRequests()) {
         if (!forAnyRight.contains(name)) {

@@ -13,6 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 record OtherProgram(String name) implements Runnable {
   private static final List<String> NAMES =
       List.of(
+          "console",
           "cert",
           "administrator",
           "format",

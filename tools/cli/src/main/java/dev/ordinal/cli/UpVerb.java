@@ -1,6 +1,6 @@
 package dev.ordinal.cli;
 
-import dev.ordinal.cli.extension.ClusterExtension;
+import dev.ordinal.cli.extension.InstalledConsole;
 import dev.ordinal.common.Printable;
 import dev.ordinal.local.ConsoleOptions;
 import dev.ordinal.local.FormattedPorts;
@@ -77,9 +77,6 @@ public final class UpVerb extends Verb {
   @Override
   public Integer call() throws IOException, InterruptedException {
     consoleOptions.check();
-    if (spec().commandLine().getParseResult().hasMatchedOption("--console-port")) {
-      ClusterExtension _ = ClusterExtension.neededBy("--console-port");
-    }
     LocalCluster.Layout layout = layout();
     requireMatchingReplicas();
     FormattedPorts.require(data, "--port", port);
@@ -93,7 +90,8 @@ public final class UpVerb extends Verb {
     list(cluster);
     listEtcd(cluster.etcdEndpoints());
     Optional<LocalConsole> console =
-        consoleOptions.port().flatMap(chosen -> startConsole(cluster.addresses(), chosen));
+        consoleOptions.port().map(chosen -> InstalledConsole.local(cluster.addresses(), chosen));
+    console.ifPresent(started -> System.out.printf("console %s%n", started.url()));
     String steps = firstSteps(cluster.addresses(), tls ? data.resolve(CERTIFICATES) : null);
     return serve(
         "%s%nend with Ctrl-C; the data stays in %s".formatted(steps, Printable.of(data.toString())),
@@ -104,15 +102,6 @@ public final class UpVerb extends Verb {
           // A signal is the normal way to stop, so the exit code is 0.
           Runtime.getRuntime().halt(ExitCode.OK.code());
         });
-  }
-
-  private static Optional<LocalConsole> startConsole(List<String> store, int port) {
-    Optional<LocalConsole> console =
-        ClusterExtension.installed().map(cluster -> cluster.console(store, port));
-    System.out.printf(
-        "console %s%n",
-        console.map(LocalConsole::url).orElse("off: it comes with " + ClusterExtension.PACKAGE));
-    return console;
   }
 
   private LocalCluster.Layout layout() {

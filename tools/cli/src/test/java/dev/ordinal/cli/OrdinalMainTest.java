@@ -81,18 +81,13 @@ class OrdinalMainTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "demo --qos",
-    "demo --watch",
-    "demo --policy least-fragmented",
-    "up --console-port 0"
-  })
-  void anOptionOfTheClusterManagerSaysWhichPackageItNeeds(String words) {
+  @CsvSource({"demo --qos", "demo --watch --qos", "demo --policy least-fragmented"})
+  void anOptionOfTheClusterManagerSaysWhichArchiveItNeeds(String words) {
     StringWriter said = new StringWriter();
     int code =
         OrdinalMain.commandLine().setErr(new PrintWriter(said, true)).execute(words.split(" "));
     assertThat(code).isEqualTo(ExitCode.USAGE.code());
-    assertThat(said.toString()).contains("needs the cluster manager", "the package ordinal");
+    assertThat(said.toString()).contains("needs the cluster manager", "the archive ordinal");
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.ordinal.cli.demo;
 
 import dev.ordinal.cli.ExitCode;
 import dev.ordinal.cli.extension.ClusterExtension;
+import dev.ordinal.cli.extension.InstalledConsole;
 import dev.ordinal.cli.print.Printer;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.ReplicaStatus;
@@ -123,7 +124,7 @@ public final class DemoVerb extends Verb {
   private int watched(PlacementWorkload workload, Store store, Timeline timeline) throws Exception {
     LocalCluster cluster = store.cluster();
     try (LocalConsole console =
-        ClusterExtension.neededBy("--watch").console(cluster.addresses(), LocalConsole.PORT)) {
+        InstalledConsole.local(cluster.addresses(), LocalConsole.PORT)) {
       System.err.printf(
           "The console is at %s/#/cluster%nThe schedulers begin in %d s.%n",
           console.url(), SlowMotion.HEAD_START.toSeconds());

@@ -8,14 +8,15 @@ import dev.ordinal.local.LocalConsole;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import picocli.CommandLine;
 
 /**
  * What the cluster manager adds to the command line of the store. It is loaded as a service, so the
  * store is built and shipped without it.
  */
 public interface ClusterExtension {
-  /** The package that has the extension. */
-  String PACKAGE = "the package ordinal";
+  /** The archive that has the extension. */
+  String PACKAGE = "the archive ordinal";
 
   /** The commands that the launcher starts as programs of the cluster manager. */
   List<String> commands();
@@ -24,11 +25,14 @@ public interface ClusterExtension {
   RightOptions rightOptions();
 
   /**
-   * Starts a console on loopback without a login.
+   * Starts a console with the pages of clusters, on loopback and without a login.
    *
    * @param port it takes any free one if this is 0 or in use
    */
   LocalConsole console(List<String> store, int port);
+
+  /** Returns the command {@code console} with the pages and options for clusters. */
+  CommandLine consoleCommand();
 
   /**
    * Returns schedulers for the demo that use the cluster manager's engine and records.
@@ -41,7 +45,7 @@ public interface ClusterExtension {
       List<SchedulerSettings> settings,
       boolean isWatched);
 
-  /** Empty in the package {@code ordinal-store}. */
+  /** Empty in the archive {@code ordinal-store}. */
   static Optional<ClusterExtension> installed() {
     return ServiceLoader.load(ClusterExtension.class).findFirst();
   }

@@ -1,5 +1,5 @@
 // The instances of a cluster, as a map of how full they are.
-import { USES, counted, isSameId, number, percent, share, shortId, words } from '../core/format.js';
+import { counted, isSameId, number, percent, share, shortId, words } from '../core/format.js';
 import { h, tags } from '../core/html.js';
 import { change, linkHere } from '../core/route.js';
 import { useView } from '../core/view.js';
@@ -8,7 +8,8 @@ import { Difference } from '../ui/difference.js';
 import { CellMap, pitchFor } from '../ui/map.js';
 import { Heading, badge, bar, card, choice, figure, meter, search, toneOf } from '../ui/parts.js';
 import { Empty, loaded, notice } from '../ui/states.js';
-import { TimeBar } from '../ui/time-bar.js';
+import { USES } from '../ui/uses.js';
+import { ClusterTime } from '../ui/cluster-time.js';
 
 const { a, div, h3, span, strong } = tags;
 
@@ -67,7 +68,7 @@ function groupList({ map: { by, matching, groups }, fit }, page) {
       return div({ key: name, class: 'group', style: { '--members': Math.min(count, 4) } },
         h3(title, span({ class: 'note' }, counted(count, 'instance'))),
         cells
-          ? h(CellMap, { name: title, cells, describe, pitch: pitchFor(matching), selected, onOpen })
+          ? h(CellMap, { name: title, thing: 'an instance', cells, describe, pitch: pitchFor(matching), selected, onOpen })
           : div({ class: 'instances' }, cards.map((each) => instanceCard(each, selected))));
     })),
     groups[0].cells && legend(fit),
@@ -102,7 +103,7 @@ export function ClusterPage(page) {
   return [
     h(Heading, { title: 'Cluster', about: `The instances of the cluster “${cluster}”, and how full they are.` },
       search('text', 'Search instances', params)),
-    h(TimeBar, { cluster, params, pulse, compares: true }),
+    h(ClusterTime, { cluster, params, pulse, compares: true }),
     since && h(Difference, { view: 'fleet-difference', params: { cluster, at, since, text }, thing: 'instance', linkOf }),
     loaded(view, (fleet) => (fleet.map.totals.instances > 0
       ? h(Fleet, { fleet, page })

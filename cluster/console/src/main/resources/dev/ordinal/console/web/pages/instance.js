@@ -1,6 +1,6 @@
 // The panel of the Cluster page about one instance.
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { USES, counted, share, shortId } from '../core/format.js';
+import { counted, share, shortId } from '../core/format.js';
 import { h, tags } from '../core/html.js';
 import { change } from '../core/route.js';
 import { useView } from '../core/view.js';
@@ -10,6 +10,7 @@ import { badge, facts, meter } from '../ui/parts.js';
 import { loaded, notice } from '../ui/states.js';
 import { pager, table } from '../ui/table.js';
 import { groupLink, taskLink } from '../ui/task-list.js';
+import { USES } from '../ui/uses.js';
 
 const { aside, button, details, div, h2, h3, summary } = tags;
 

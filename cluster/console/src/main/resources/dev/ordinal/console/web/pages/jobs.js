@@ -9,7 +9,7 @@ import { Heading, badge, bar, card, facts, search } from '../ui/parts.js';
 import { Empty, loaded, notice } from '../ui/states.js';
 import { pager, table } from '../ui/table.js';
 import { TaskList } from '../ui/task-list.js';
-import { TimeBar } from '../ui/time-bar.js';
+import { ClusterTime } from '../ui/cluster-time.js';
 
 const { a, div, span } = tags;
 
@@ -37,7 +37,7 @@ export function JobsPage({ cluster, params, pulse }) {
     : h(Empty, { title: at ? 'No jobs at this moment' : 'No jobs' }, 'Submit one with `./ordinal batch submit`.');
   return [
     h(Heading, { title: 'Jobs', about: `Work that runs to its end in the cluster “${cluster}”.` }, search('text', 'Search jobs', params)),
-    h(TimeBar, { cluster, params, pulse }),
+    h(ClusterTime, { cluster, params, pulse }),
     card({ flush: true }, loaded(view, (jobs) =>
       (jobs.total ? [table('Jobs', COLUMNS, jobs.items, (job) => job.name), pager(jobs)] : none))),
     h(Archived, {
@@ -55,7 +55,7 @@ export function JobPage({ cluster, params, pulse }) {
   const view = useView('job', { cluster, at, name });
   return [
     h(Heading, { title: name, parent: ['Jobs', link('/jobs')], state: view.data?.job.state }),
-    h(TimeBar, { cluster, params, pulse }),
+    h(ClusterTime, { cluster, params, pulse }),
     loaded(view, ({ job, lacksScheduler, size, advice }) => [
       lacksScheduler && notice('warn', 'No job scheduler is running', prose('Start one with `./ordinal batch run`.')),
       !at && !lacksScheduler && !job.end && h(Diagnosis, { cluster, name: job.group }),

@@ -8,7 +8,7 @@ import { Logs } from '../ui/logs.js';
 import { Heading, badge, bar, card, facts } from '../ui/parts.js';
 import { Empty, loaded } from '../ui/states.js';
 import { TaskList } from '../ui/task-list.js';
-import { TimeBar } from '../ui/time-bar.js';
+import { ClusterTime } from '../ui/cluster-time.js';
 
 const { div, li, p, span, strong, ul } = tags;
 
@@ -44,7 +44,7 @@ export function ServicePage(page) {
     h(Heading, { title: name, parent: ['Services', link('/services')], state: service?.state, about },
       service && !service.daemon
         && h(Action, { name: 'Scale', request: { action: 'scale', cluster, id: name, count: service.desired }, share: service.share, page })),
-    h(TimeBar, { cluster, params, pulse }),
+    h(ClusterTime, { cluster, params, pulse }),
     loaded(view, ({ group, limits, deployments, events, waiting, addresses, scaling }) => [
       at ? problemNotice(waiting) : h(Diagnosis, { cluster, name: group }),
       card({}, facts([['Owner', service.share], ['Address', addresses.join(', ')], ['Scaling', scaling.join(', ')]])),

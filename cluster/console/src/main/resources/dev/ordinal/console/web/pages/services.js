@@ -6,7 +6,7 @@ import { Difference } from '../ui/difference.js';
 import { Heading, badge, bar, card, search } from '../ui/parts.js';
 import { Empty, loaded } from '../ui/states.js';
 import { pager, table } from '../ui/table.js';
-import { TimeBar } from '../ui/time-bar.js';
+import { ClusterTime } from '../ui/cluster-time.js';
 
 const { a, div, span } = tags;
 
@@ -37,7 +37,7 @@ export function ServicesPage({ cluster, params, pulse }) {
       'A service keeps tasks running. Create one with `aws ecs create-service`.');
   return [
     h(Heading, { title: 'Services', about: `What the cluster “${cluster}” keeps running.` }, search('text', 'Search services', params)),
-    h(TimeBar, { cluster, params, pulse, compares: true }),
+    h(ClusterTime, { cluster, params, pulse, compares: true }),
     since && h(Difference, { view: 'services-difference', params: { cluster, at, since, text }, thing: 'service', linkOf: serviceLink }),
     card({ flush: true }, loaded(view, (services) =>
       (services.total ? [table('Services', COLUMNS, services.items, (service) => service.name), pager(services)] : none))),

@@ -5,7 +5,7 @@ import { useView } from '../core/view.js';
 import { Heading, bar, card } from '../ui/parts.js';
 import { Empty, loaded, notice } from '../ui/states.js';
 import { table } from '../ui/table.js';
-import { TimeBar } from '../ui/time-bar.js';
+import { ClusterTime } from '../ui/cluster-time.js';
 import { Usage } from '../ui/usage.js';
 
 const { a, div, span } = tags;
@@ -53,7 +53,7 @@ export function SharesPage({ cluster, params, pulse }) {
   const view = useView('shares', { cluster, at: params.at });
   return [
     h(Heading, { title: 'Shares', about: `Who uses the cluster “${cluster}”. Use above a guarantee is borrowed.` }),
-    h(TimeBar, { cluster, params, pulse }),
+    h(ClusterTime, { cluster, params, pulse }),
     loaded(view, (report) => [
       !report.supported && notice('warn', 'A manager is too old', 'Preemption across schedulers begins when all managers are upgraded.'),
       report.paused.map((name) =>

@@ -10,7 +10,7 @@ import { loaded } from '../ui/states.js';
 import { table } from '../ui/table.js';
 import { TaskList, groupLink, health, instanceLink } from '../ui/task-list.js';
 import { useTaskUse } from '../ui/task-use.js';
-import { TimeBar } from '../ui/time-bar.js';
+import { ClusterTime } from '../ui/cluster-time.js';
 
 const { span, strong } = tags;
 
@@ -38,7 +38,7 @@ function sizeFacts(task, use) {
 
 export const TasksPage = ({ cluster, params, pulse }) => [
   h(Heading, { title: 'Tasks', about: `The tasks of the cluster “${cluster}”, the newest first. Archived ones follow below.` }),
-  h(TimeBar, { cluster, params, pulse }),
+  h(ClusterTime, { cluster, params, pulse }),
   !params.at && h(Diagnosis, { cluster, name: 'scheduler:run-task' }),
   h(TaskList, { cluster, params }),
 ];
@@ -53,7 +53,7 @@ export function TaskPage(page) {
     h(Heading, { title: `Task ${shortId(id)}`, parent: ['Tasks', link('/tasks')], state },
       (state === 'RUNNING' || state === 'PENDING')
         && h(Action, { name: 'Stop', request: { action: 'stop', cluster, id }, share: view.data.share, isDangerous: true, page })),
-    h(TimeBar, { cluster, params, pulse }),
+    h(ClusterTime, { cluster, params, pulse }),
     loaded(view, ({ task, key, share, address, startedBy, gpus, containers }) => [
       !at && h(Diagnosis, { cluster, name: `task:${id}` }),
       card({}, facts([

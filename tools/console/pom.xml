@@ -1,0 +1,65 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.ordinal</groupId>
+    <artifactId>ordinal-parent</artifactId>
+    <version>0.9.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>ordinal-store-console</artifactId>
+  <name>Ordinal: console</name>
+  <description>The web console, with the pages of the store</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-local-cluster</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-common</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-terminal</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-http</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-http</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.github.ben-manes.caffeine</groupId>
+      <artifactId>caffeine</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>preact</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>uplot</artifactId>
+    </dependency>
+  </dependencies>
+</project>

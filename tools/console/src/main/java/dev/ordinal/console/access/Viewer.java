@@ -1,0 +1,113 @@
+package dev.ordinal.console.access;
+
+import dev.ordinal.client.AccessRule;
+import dev.ordinal.client.AccessRule.Grant;
+import dev.ordinal.client.AccessRule.Right;
+import dev.ordinal.client.Key;
+import dev.ordinal.console.view.KeyNames;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Whoever makes a request, with the rights that the store's access rules give them. A prefix that
+ * is empty stands for all keys.
+ */
+public record Viewer(String identity, List<Grant> grants) {
+  /** The identity of an anonymous caller, and the member that stands for everybody. */
+  static final String ANYBODY = "*";
+
+  public static Viewer of(String identity, List<AccessRule> rules) {
+    if (!rules.contains(new AccessRule.Enforced())) {
+      return new Viewer(identity, List.of(new Grant(ANYBODY, Right.ADMIN, null)));
+    }
+    Set<String> roles = new HashSet<>();
+    for (AccessRule rule : rules) {
+      if (rule instanceof AccessRule.Member(String role, String member)
+          && (member.equals(identity) || member.equals(ANYBODY))) {
+        roles.add(role);
+      }
+    }
+    return new Viewer(
+        identity,
+        rules.stream()
+            .filter(Grant.class::isInstance)
+            .map(Grant.class::cast)
+            .filter(grant -> roles.contains(grant.role()))
+            .toList());
+  }
+
+  /** Whether the viewer has {@code right} on all keys with {@code prefix}. */
+  public boolean may(Right right, Optional<Key> prefix) {
+    return granted(right).anyMatch(each -> covers(each, prefix));
+  }
+
+  public boolean may(Right right, Key prefix) {
+    return may(right, Optional.of(prefix));
+  }
+
+  public boolean isAnonymous() {
+    return identity.equals(ANYBODY);
+  }
+
+  public boolean isAdministrator() {
+    return may(Right.ADMIN, Optional.empty());
+  }
+
+  /** Throws {@link Denied} unless {@link #may} holds. */
+  public void require(Right right, Key prefix) {
+    if (!may(right, prefix)) {
+      throw lacks(right, Optional.of(prefix));
+    }
+  }
+
+  /**
+   * The parts of {@code prefix} on which the viewer has {@code right}, in the form that a
+   * subscription takes: an empty list stands for all keys.
+   *
+   * @throws Denied if there is none
+   */
+  public List<Key> partsOf(Right right, Optional<Key> prefix) {
+    if (may(right, prefix)) {
+      return prefix.stream().toList();
+    }
+    List<Key> parts =
+        granted(right)
+            .filter(each -> covers(prefix, each))
+            .flatMap(Optional::stream)
+            .distinct()
+            .sorted()
+            .toList();
+    if (parts.isEmpty()) {
+      throw lacks(right, prefix);
+    }
+    return parts;
+  }
+
+  /** The refusal of something that needs {@code right} on {@code prefix}. */
+  public Denied lacks(Right right, Optional<Key> prefix) {
+    return new Denied(
+        Denied.Reason.FORBIDDEN,
+        "%s lacks the right %s on %s. An administrator can give it with 'ordinal access grant'."
+            .formatted(
+                isAnonymous() ? "An anonymous caller" : identity,
+                right.name().toLowerCase(Locale.ROOT),
+                prefix.map(KeyNames::of).orElse("all keys")));
+  }
+
+  private Stream<Optional<Key>> granted(Right right) {
+    return grants.stream()
+        .filter(grant ->
+            grant.right() == right
+                || grant.right() == Right.ADMIN
+                || (grant.right() == Right.WRITE && right == Right.READ))
+        .map(grant -> Optional.ofNullable(grant.prefix()));
+  }
+
+  private static boolean covers(Optional<Key> shorter, Optional<Key> longer) {
+    return shorter.isEmpty() || longer.filter(key -> key.startsWith(shorter.get())).isPresent();
+  }
+}
