@@ -183,8 +183,8 @@ class DemoIT {
           .until(() -> !demo.isAlive() || Files.readString(output).contains("stays open"));
       String said = Files.readString(output);
       assertThat(said)
-          .contains("--watch needs the cluster manager", "4 schedulers placed 40 tasks")
-          .doesNotContain("Exception");
+          .contains("4 schedulers placed 40 tasks")
+          .doesNotContain("Exception", "cluster manager");
       String console = said.replaceAll("(?s).*The console is at (\\S+)#.*", "$1");
       assertThat(Http.get(console)).contains("<title>Ordinal");
     } finally {

@@ -249,6 +249,11 @@ class ConsoleWalkIT {
     cloud.client().commit(Transaction.blind().setCapacity(pool, "cpu", 0).build()).orThrow();
     browser.open("/pools?prefix=pooled/");
     check("pooled/node", "500 of 0", "Overcommitted");
+    browser.open("/pool-map?prefix=pooled/");
+    check("Pools 1 ", "Allocations 1 ", "500 of 0");
+
+    cloud.client().commit(Transaction.blind().delete(Key.of("pooled/task")).build()).orThrow();
+    browser.see("Allocations 0 ");
   }
 
   @Test

@@ -16,7 +16,7 @@ class DemoPictureIT {
   void photographs() throws Exception {
     Chromium.assumeInstalled();
     try (Chromium browser = new Chromium(System.getProperty("ordinal.console"))) {
-      browser.open("/cluster", "Instances", "1,523");
+      browser.open("/pool-map?prefix=pool/", "Pools", "1,523");
       browser.photograph(Path.of("../../docs/images/console-demo.png"));
     }
   }

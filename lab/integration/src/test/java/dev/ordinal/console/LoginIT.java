@@ -171,7 +171,8 @@ class LoginIT {
 
   @Test
   void aViewerIsRefusedEverythingOutsideTheirPrefix() {
-    Set<String> forAnyRight = Set.of("pulse", "live", "overview", "moment", "schedulers", "transaction");
+    Set<String> forAnyRight =
+        Set.of("pulse", "live", "overview", "moment", "schedulers", "transaction");
     try (Visitor ann = loggedIn("ann")) {
       for (String name : allRequests()) {
         if (!forAnyRight.contains(name)) {
@@ -226,6 +227,10 @@ class LoginIT {
 
     try (Visitor team = loggedIn("team")) {
       assertThat(team.view("pools").toString()).contains("node/a").doesNotContain("quota");
+      await().untilAsserted(() -> assertThat(team.view("pool-map").toString()).contains("node/a"));
+      for (String map : List.of("pool-map", "pool-map?at=" + boss.snapshot().order().value())) {
+        assertThat(team.view(map).toString()).contains("node/a").doesNotContain("quota");
+      }
       JsonNode first = team.view("holders?key=node/a");
       assertThat(first.toString()).contains("team/10", "cpu=1").doesNotContain("others/");
       assertThat(

@@ -20,9 +20,12 @@ public final class RunningVerb implements AutoCloseable {
   private final EndedOnce end;
 
   public RunningVerb(Path output, String... words) throws IOException {
+    this(output, Ordinal.command(words));
+  }
+
+  public RunningVerb(Path output, ProcessBuilder command) throws IOException {
     this.output = output;
-    this.process =
-        Ordinal.command(words).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+    this.process = command.redirectErrorStream(true).redirectOutput(output.toFile()).start();
     this.end = EndedOnce.by(this::kill);
   }
 

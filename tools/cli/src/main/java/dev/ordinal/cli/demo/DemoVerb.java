@@ -11,6 +11,7 @@ import dev.ordinal.demo.pool.PoolSchedulers;
 import dev.ordinal.demo.run.SchedulerListener;
 import dev.ordinal.demo.run.SchedulerReport;
 import dev.ordinal.demo.run.Schedulers;
+import dev.ordinal.demo.scheduler.NodePools;
 import dev.ordinal.demo.workload.PlacementWorkload;
 import dev.ordinal.demo.workload.WorkloadWriter;
 import dev.ordinal.local.Leaders;
@@ -40,6 +41,9 @@ public final class DemoVerb extends Verb {
   private static final Duration DOWNTIME = Duration.ofSeconds(3);
   private static final Duration START_MAX = Duration.ofMinutes(3);
 
+  private static final String POOL_MAP = "/pool-map?prefix=" + NodePools.PREFIX;
+  private static final String ENGINE_MAP = "/cluster";
+
   @Mixin private DemoOptions options = new DemoOptions();
 
   @Option(names = "--json", description = "Print the result as one JSON object.")
@@ -52,9 +56,7 @@ public final class DemoVerb extends Verb {
 
   @Option(
       names = "--watch",
-      description =
-          "Run slowly, and show it in the console, which stays open until Ctrl-C."
-              + " It needs the cluster manager.")
+      description = "Run slowly, and show it in the console, which stays open until Ctrl-C.")
   private boolean watch;
 
   @SuppressWarnings("NullAway.Init") // picocli sets it before call()
@@ -74,7 +76,7 @@ public final class DemoVerb extends Verb {
       throw new IllegalArgumentException(
           "--watch slows the demo down and does not end, so it has no --json; give one of them");
     }
-    Optional<String> forEngine = watch ? Optional.of("--watch") : options.needingEngine();
+    Optional<String> forEngine = options.needingEngine();
     Optional<ClusterExtension> engine = forEngine.map(ClusterExtension::neededBy);
     PlacementWorkload workload = options.workload();
     System.err.println(
@@ -123,11 +125,12 @@ public final class DemoVerb extends Verb {
 
   private int watched(PlacementWorkload workload, Store store, Timeline timeline) throws Exception {
     LocalCluster cluster = store.cluster();
-    try (LocalConsole console =
-        InstalledConsole.local(cluster.addresses(), LocalConsole.PORT)) {
+    try (LocalConsole console = InstalledConsole.local(cluster.addresses(), LocalConsole.PORT)) {
       System.err.printf(
-          "The console is at %s/#/cluster%nThe schedulers begin in %d s.%n",
-          console.url(), SlowMotion.HEAD_START.toSeconds());
+          "The console is at %s/#%s%nThe schedulers begin in %d s.%n",
+          console.url(),
+          options.needingEngine().isPresent() ? ENGINE_MAP : POOL_MAP,
+          SlowMotion.HEAD_START.toSeconds());
       int code = print(run(workload, store, timeline));
       return serve(
           "The console stays open: drag its time slider to see the past. End with Ctrl-C.",

@@ -2,6 +2,7 @@ package dev.ordinal.console.page;
 
 import com.google.common.collect.Sets;
 import dev.ordinal.console.access.Denied;
+import dev.ordinal.console.source.LivePools;
 import dev.ordinal.console.source.Sources;
 import java.time.Duration;
 import java.util.HashMap;
@@ -34,8 +35,9 @@ public final class PageTable {
     views.put("data", request -> data.listing(request, Optional.empty()));
     views.put("data-difference", data::difference);
     views.put("key", data::key);
-    PoolPages pools = new PoolPages(sources);
+    PoolPages pools = new PoolPages(sources, new LivePools(sources));
     views.put("pools", pools::pools);
+    views.put("pool-map", pools::map);
     views.put("holders", pools::holders);
     views.put("leases", new LeasePage(sources.client())::leases);
     JournalPages journal = new JournalPages(sources);

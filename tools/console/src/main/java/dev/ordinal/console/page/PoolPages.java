@@ -3,26 +3,34 @@ package dev.ordinal.console.page;
 import dev.ordinal.client.AccessRule.Right;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
+import dev.ordinal.client.Pool;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.client.Value;
+import dev.ordinal.console.access.Denied;
+import dev.ordinal.console.source.LivePools;
 import dev.ordinal.console.source.Sources;
 import dev.ordinal.console.view.KeyNames;
+import dev.ordinal.console.view.PoolMap;
 import dev.ordinal.console.view.ShownContent.ShownPool;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The resource pools under a prefix, and the rows that hold one pool. */
-record PoolPages(Sources sources) {
+/** The resource pools under a prefix, as a list and as a map, and the rows that hold one pool. */
+record PoolPages(Sources sources, LivePools live) {
   private static final int ITEMS_MAX = 50;
 
   /** Pools may be rare among the keys, so a page ends after reading this much. */
   private static final long SCANNED_BYTES_MAX = 4 << 20;
+
+  /** The map of an earlier moment has no next page, so it reads more. */
+  private static final long MAPPED_BYTES_MAX = 64 << 20;
 
   /** What reading a row costs beside its key and value. */
   private static final int ROW_BYTES = 256;
@@ -58,6 +66,44 @@ record PoolPages(Sources sources) {
     return row.isPool()
         ? Optional.of(new PoolLine(KeyNames.of(row.key()), ShownPool.of(row.pool())))
         : Optional.empty();
+  }
+
+  /** The present comes from the watch, and the past from the store. Names are no capacity. */
+  PoolMap map(PageRequest request) {
+    List<KeyRange> ranges = readable(request, request.key("prefix"));
+    Stream<Map.Entry<Key, Pool>> pools =
+        request.at().isEmpty()
+            ? live.latest().entrySet().stream()
+                .filter(pool -> ranges.stream().anyMatch(range -> range.contains(pool.getKey())))
+            : stored(sources.snapshot(request.at()), ranges).stream();
+    return PoolMap.of(
+        pools.filter(pool -> !pool.getValue().isName()).limit(PoolMap.POOLS_MAX + 1).toList(),
+        request.text("resource"));
+  }
+
+  private static List<Map.Entry<Key, Pool>> stored(Snapshot snapshot, List<KeyRange> ranges) {
+    List<Map.Entry<Key, Pool>> pools = new ArrayList<>();
+    long bytes = 0;
+    for (KeyRange range : ranges) {
+      for (Iterator<Row> rows = snapshot.scan(range).iterator(); rows.hasNext(); ) {
+        Row row = rows.next();
+        bytes += bytes(row);
+        if (bytes > MAPPED_BYTES_MAX) {
+          throw new Denied(
+              Denied.Reason.INVALID,
+              "The map of an earlier moment reads at most %d MiB. Type the prefix of your pools."
+                  .formatted(MAPPED_BYTES_MAX >> 20));
+        } else if (row.isPool()) {
+          pools.add(Map.entry(row.key(), row.pool()));
+        }
+      }
+    }
+    return pools;
+  }
+
+  private static long bytes(Row row) {
+    long keyBytes = row.key().toBytes().length;
+    return ROW_BYTES + keyBytes + (row.content() instanceof Value value ? value.size() : 0);
   }
 
   /** The store knows the holders only for the present. */
@@ -101,8 +147,7 @@ record PoolPages(Sources sources) {
           return new Page<>(items, KeyNames.of(row.key()));
         }
         show.apply(row).ifPresent(items::add);
-        bytes += ROW_BYTES + row.key().toBytes().length;
-        bytes += row.content() instanceof Value value ? value.size() : 0;
+        bytes += bytes(row);
       }
     }
     return new Page<>(items, null);

@@ -13,12 +13,14 @@ import { KeyPage } from './pages/key.js';
 import { LeasesPage } from './pages/leases.js';
 import { LoginPage } from './pages/login.js';
 import { OverviewPage } from './pages/overview.js';
+import { PoolMapPage } from './pages/pool-map.js';
 import { PoolsPage } from './pages/pools.js';
 
 /** The entries of the navigation. Each has one or more pages. */
 const allSections = () => [
   { name: 'Overview', pages: { '/': OverviewPage } },
   ...extras.sections,
+  { name: 'Pool map', pages: { '/pool-map': PoolMapPage } },
   { name: 'Data', pages: { '/data': DataPage, '/key': KeyPage, '/pools': PoolsPage, '/leases': LeasesPage } },
   { name: 'Journal', pages: { '/journal': JournalPage, '/transaction': TransactionPage } },
 ];

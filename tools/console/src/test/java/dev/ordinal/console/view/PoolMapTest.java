@@ -1,0 +1,65 @@
+package dev.ordinal.console.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.client.Key;
+import dev.ordinal.client.Pool;
+import dev.ordinal.client.StoredValues;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class PoolMapTest {
+  private static Map.Entry<Key, Pool> pool(String key, String text) {
+    return Map.entry(Key.of(key), StoredValues.pool(text).pool().orElseThrow());
+  }
+
+  @Test
+  void aCellShowsTheFullestResourceUnlessOneIsChosen() {
+    List<Map.Entry<Key, Pool>> pools =
+        List.of(
+            pool("a", "cpu=1/4 memory=3/4 allocations=2"),
+            pool("b", "cpu=1/1000 allocations=1"),
+            pool("c", "cpu=999/1000 allocations=1"));
+
+    assertThat(PoolMap.of(pools, "").cells())
+        .isEqualTo(new Cells(List.of("a", "b", "c"), List.of(75, 1, 99), "AAA"));
+    assertThat(PoolMap.of(pools, "memory").cells().percents()).containsExactly(75, 0, 0);
+    assertThat(PoolMap.of(pools, "").allocations()).isEqualTo(4);
+  }
+
+  @Test
+  void numberedDevicesCountTogether() {
+    PoolMap map =
+        PoolMap.of(
+            List.of(
+                pool("a", "a100=0/2 gpu0=10/10 gpu1=0/10 allocations=1"),
+                pool("b", "gpu0=5/10 allocations=1")),
+            "");
+
+    assertThat(map.resources())
+        .containsExactly(new PoolMap.Resource("a100", 0, 2), new PoolMap.Resource("gpu", 15, 30));
+    assertThat(map.cells().percents()).containsExactly(50, 50);
+  }
+
+  @Test
+  void closedAndOvercommittedPoolsAreMarked() {
+    List<Map.Entry<Key, Pool>> pools =
+        List.of(pool("a", "cpu=1/4 allocations=1 closed"), pool("b", "cpu=5/0 allocations=1"));
+
+    assertThat(PoolMap.of(pools, "").cells())
+        .isEqualTo(new Cells(List.of("a", "b"), List.of(25, 100), "DX"));
+  }
+
+  @Test
+  void aMapThatLeavesPoolsOutSaysSo() {
+    Map.Entry<Key, Pool> one = pool("a", "cpu=1/4 allocations=1");
+
+    PoolMap cut = PoolMap.of(Collections.nCopies(PoolMap.POOLS_MAX + 1, one), "");
+
+    assertThat(cut.more()).isTrue();
+    assertThat(cut.cells().ids()).hasSize(PoolMap.POOLS_MAX);
+    assertThat(PoolMap.of(Collections.nCopies(PoolMap.POOLS_MAX, one), "").more()).isFalse();
+  }
+}
