@@ -1,14 +1,50 @@
 # shellcheck shell=bash
 # Sourced by ./ordinal: help, version, and the preparation of the command line. Reads `root` and `scripts`.
 
+cluster_verbs=cloud,node,manager,agent,cluster,scheduler,batch,blox,ecs-cli,replay,
+lab_verbs=sim,faulty,chaos,bench,experiment,
+
+# Sets `missing` to the verbs that this installation lacks, with a comma after each. A checkout builds what it lacks.
+find_missing_verbs() {
+  local cli=("$root"/lib/ordinal-cli-*.jar) engine=("$root"/lib/ordinal-cluster-engine-*.jar)
+  missing=
+  if [ -e "${cli[0]}" ] && [ ! -e "${engine[0]}" ]; then missing+=$cluster_verbs; fi
+  if [ ! -f "$scripts/lab" ]; then missing+=$lab_verbs; fi
+  if [ ! -f "$root/pom.xml" ]; then missing+=build,; fi
+}
+
+# require_installed VERB: if the verb is missing, says where it is, and exits with 2.
+require_installed() {
+  [[ ,$missing == *,"$1",* ]] || return 0
+  if [[ ,$cluster_verbs == *,"$1",* ]]; then
+    echo "ordinal: $1 needs the cluster manager, which is not installed; it comes with the archive ordinal"
+  elif [[ ,$lab_verbs == *,"$1",* ]]; then
+    echo "ordinal: the verb $1 comes with the archive ordinal-lab: unpack it over the archive ordinal"
+  else
+    echo "ordinal: this installation is built already; build is only for a checkout"
+  fi >&2
+  exit 2
+}
+
+# Leaves out the missing verbs, and the headings that have no other verb.
 print_help() {
-  printf '%s\n' "$(<"$scripts/help.txt")"
+  local line verb heading=
+  while IFS= read -r line; do
+    verb=${line#  } verb=${verb%% *}
+    if [ -z "$line" ]; then
+      IFS= read -r heading
+      if [[ $heading == Usage:* ]]; then printf '\n%s\n' "$heading" && heading=; fi
+    elif [[ ,$missing != *,"$verb",* ]]; then
+      if [ -n "$heading" ]; then printf '\n%s\n' "$heading" && heading=; fi
+      printf '%s\n' "$line"
+    fi
+  done <"$scripts/help.txt"
 }
 
 print_run_help() {
   printf '%s\n' \
     "Usage: ordinal run FILE.java [ARGUMENT...]" \
-    "Compiles one Java file, and runs it with the client library and the scheduler kit." \
+    "Compiles one Java file, and runs it with the installed libraries, such as the client." \
     "The arguments go to its main method. See docs/start/first-program.md."
 }
 
@@ -39,15 +75,6 @@ move_verb_first() {
     shift
   done
   arguments=("${@:1:1}" ${options[@]+"${options[@]}"} "${@:2}")
-}
-
-# require_cluster_manager VERB: exits with 2 in an installation that has only the store. A checkout builds what it lacks.
-require_cluster_manager() {
-  local cli=("$root"/lib/ordinal-cli-*.jar) engine=("$root"/lib/ordinal-cluster-engine-*.jar)
-  if [ -e "${cli[0]}" ] && [ ! -e "${engine[0]}" ]; then
-    echo "ordinal: $1 needs the cluster manager, which is not installed; it comes with the package ordinal" >&2
-    exit 2
-  fi
 }
 
 is_utf8() {

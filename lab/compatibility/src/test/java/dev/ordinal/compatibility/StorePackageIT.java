@@ -8,6 +8,7 @@ import dev.ordinal.testbed.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,8 +32,9 @@ class StorePackageIT {
   @Test
   void itHasNothingOfTheClusterHalf() throws Exception {
     assertThat(Program.run(0, Program.of(home, "ls", "lib")))
-        .contains("ordinal-store-server", "ordinal-cli", "ordinal-backup")
-        .doesNotContain("ordinal-cluster", "ordinal-console", "ordinal-agent", "docker-java");
+        .contains("ordinal-store-server", "ordinal-cli", "ordinal-backup", "ordinal-store-console")
+        .doesNotContain("ordinal-cluster", "ordinal-console", "ordinal-agent", "docker-java")
+        .doesNotContain("kubernetes-client");
   }
 
   @Test
@@ -47,14 +49,54 @@ class StorePackageIT {
   }
 
   @Test
-  void eachCommandOfTheClusterHalfSaysWhichPackageItNeeds() throws Exception {
+  void eachCommandOfTheClusterHalfSaysWhichArchiveItNeeds() throws Exception {
     for (String command : new ManagerExtension().commands()) {
       assertThat(Program.run(2, ordinal(command, "--help")))
-          .contains(command + " needs the cluster manager", "the package ordinal");
+          .contains(command + " needs the cluster manager", "the archive ordinal");
     }
-    assertThat(Program.run(2, ordinal("webhook", "--help"))).contains("the package ordinal");
     assertThat(Program.run(0, ordinal("access", "grant", "--help")))
-        .contains("The rights for clusters come with the package ordinal");
+        .contains("The rights for clusters come with the archive ordinal");
+  }
+
+  @Test
+  void theHelpListsExactlyTheVerbsThatRun() throws Exception {
+    List<String> listed = verbs(Program.run(0, ordinal("--help")));
+    assertThat(listed).contains("console", "webhook", "webhook-pod", "run");
+
+    for (String verb : verbs(Files.readString(home.resolve("config/help.txt")))) {
+      if (listed.contains(verb)) {
+        assertThat(Program.run(0, ordinal(verb, "--help"))).contains("Usage: ordinal " + verb);
+      } else {
+        assertThat(Program.run(2, ordinal(verb, "--help")))
+            .containsAnyOf("comes with the archive ordinal", "only for a checkout");
+      }
+    }
+  }
+
+  @Test
+  void onlyListedVerbsAreCompletedAndSuggested() throws Exception {
+    String help = Program.run(0, ordinal("--help"));
+    List<String> completed =
+        Pattern.compile("function _picocli_ordinal_([a-z]+)\\(")
+            .matcher(Program.run(0, ordinal("completion")))
+            .results()
+            .map(match -> match.group(1))
+            .toList();
+
+    assertThat(completed)
+        .containsExactlyInAnyOrderElementsOf(
+            verbs(help).stream().map(verb -> verb.replace("-", "")).toList());
+    assertThat(help).doesNotContain("Run a cluster", "Test and measure");
+    assertThat(Program.run(2, ordinal("consol"))).contains("did you mean 'console'?");
+    assertThat(Program.run(2, ordinal("bnech"))).doesNotContain("'bench'");
+  }
+
+  private static List<String> verbs(String help) {
+    return help.lines()
+        .filter(line -> line.matches("  [a-z].*"))
+        .map(line -> line.replaceFirst("  ([a-z-]+).*", "$1"))
+        .filter(verb -> !verb.equals("help"))
+        .toList();
   }
 
   @Test
@@ -76,8 +118,7 @@ class StorePackageIT {
       Files.delete(folder.resolve("ordinal"));
       Files.createSymbolicLink(folder.resolve("ordinal"), home.resolve("ordinal"));
 
-      reader.follow(
-          page.replaceAll("(?m)^console http.*", "console off: it comes with the package ordinal"));
+      reader.follow(page);
     }
   }
 

@@ -31,10 +31,11 @@ record OtherProgram(String name) implements Runnable {
           "experiment",
           "build");
 
-  /** The names of all such verbs that are installed. */
+  /** The names of all such verbs that are installed. The launcher says which are missing. */
   static Stream<String> names() {
+    List<String> missing = List.of(System.getProperty("ordinal.missing.verbs", "").split(",", -1));
     return Stream.concat(
-        NAMES.stream(),
+        NAMES.stream().filter(name -> !missing.contains(name)),
         ClusterExtension.installed().stream().flatMap(cluster -> cluster.commands().stream()));
   }
 
