@@ -107,6 +107,10 @@
     <checkstyle.version>12.3.1</checkstyle.version>
     <googlejavaformat.version>2.0.0</googlejavaformat.version>
 
+    <!-- The libraries that only `webhook` needs. The packages have them in a folder that no other program has on its class path. -->
+    <kubernetes.groups>io.fabric8,tools.jackson.dataformat</kubernetes.groups>
+    <kubernetes.artifacts>netty-tcnative-classes,netty-tcnative-boringssl-static</kubernetes.artifacts>
+
     <!-- The javac of lab/test-support leaves an AOT cache for those that follow. Without it they only start slower. -->
     <javac.cache>${maven.multiModuleProjectDirectory}/lab/test-support/target/javac.aot</javac.cache>
     <javac.sharing>-XX:AOTCache=${javac.cache}</javac.sharing>

@@ -18,9 +18,6 @@
     <bench.artifacts>ordinal-bench-systems,zookeeper,zookeeper-jute,audience-annotations,metrics-core,snappy-java,postgresql,valkey-java,commons-pool2,json</bench.artifacts>
     <!-- What tests and measures the store, and is in no production: ./ordinal puts it behind the product (packaging/scripts/lab). -->
     <lab.artifacts>ordinal-simulation,ordinal-chaos-tests,ordinal-bench,ordinal-experiment,testcontainers,duct-tape,awaitility,hamcrest</lab.artifacts>
-    <!-- The libraries that only `webhook` needs, likewise in a folder of their own. -->
-    <kubernetes.groups>io.fabric8,tools.jackson.dataformat</kubernetes.groups>
-    <kubernetes.artifacts>netty-tcnative-classes,netty-tcnative-boringssl-static</kubernetes.artifacts>
   </properties>
 
   <!-- The store and its commands, which every other program needs too. -->

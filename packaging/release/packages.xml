@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- Makes ordinal-VERSION.tar.gz, ordinal-lab-VERSION.tar.gz and the Debian package, in target/.
      For packaging/store, the target `archive` makes ordinal-store-VERSION.tar.gz in the same folder. -->
-<project default="all">
+<project default="all" xmlns:rsel="antlib:org.apache.tools.ant.types.resources.selectors">
   <property name="root" location="${basedir}/../.."/>
   <property name="scripts" location="${root}/packaging/scripts"/>
   <property name="out" location="${root}/packaging/release/target"/>
@@ -40,26 +40,34 @@
     </exec>
 
     <delete dir="${product}"/>
+    <!-- In the path of a jar, Maven writes the dots of its group as slashes, and a dot of this expression matches both. -->
+    <loadresource property="of.webhook">
+      <string value="/(${kubernetes.groups},${kubernetes.artifacts})/[^/]+/([^/]+/)?[^/]+\.jar"/>
+      <filterchain>
+        <replacestring from="," to="|"/>
+      </filterchain>
+    </loadresource>
     <copy todir="${product}/lib" flatten="true" preservelastmodified="true">
       <restrict>
         <path refid="maven.runtime.classpath"/>
-        <rsel:and xmlns:rsel="antlib:org.apache.tools.ant.types.resources.selectors">
-          <rsel:name name="*.jar"/>
-          <rsel:not><rsel:name name="*rocksdbjni*"/></rsel:not>
-        </rsel:and>
+        <rsel:name name="*.jar"/>
+        <rsel:none>
+          <rsel:name name="*rocksdbjni*"/>
+          <rsel:name regex="${of.webhook}"/>
+        </rsel:none>
       </restrict>
     </copy>
-    <!-- Only `webhook` has these on its class path. -->
-    <move todir="${product}/kubernetes" preservelastmodified="true">
-      <fileset dir="${product}/lib">
-        <present targetdir="${root}/packaging/distribution/target/ordinal/kubernetes"/>
-      </fileset>
-    </move>
+    <copy todir="${product}/kubernetes" flatten="true" preservelastmodified="true">
+      <restrict>
+        <path refid="maven.runtime.classpath"/>
+        <rsel:name regex="${of.webhook}"/>
+      </restrict>
+    </copy>
     <!-- RocksDB's jar has its library for fifteen systems; this one needs its own, and beside the jar it is never unpacked. -->
     <pathconvert property="rocksdb">
       <restrict>
         <path refid="maven.runtime.classpath"/>
-        <rsel:name xmlns:rsel="antlib:org.apache.tools.ant.types.resources.selectors" name="*rocksdbjni*"/>
+        <rsel:name name="*rocksdbjni*"/>
       </restrict>
     </pathconvert>
     <unzip src="${rocksdb}" dest="${product}/native">
