@@ -15,7 +15,7 @@
   </licenses>
 
   <!--
-    The store, and `cluster`, which lists all other modules unless -Pstore is given.
+    The store, and `cluster`, which lists the cluster half and what needs it, unless -Pstore is given.
     Modules that become ready together start in this order: first those that most others wait for.
   -->
   <modules>
@@ -40,6 +40,13 @@
     <module>tools/kubernetes</module>
     <module>lab/testbed</module>
     <module>chaos-tests</module>
+    <module>lab/architecture</module>
+    <module>lab/ci</module>
+    <module>lab/bench</module>
+    <module>lab/bench-systems</module>
+    <module>lab/microbench</module>
+    <module>packaging/bom</module>
+    <module>lab/compatibility</module>
   </modules>
 
   <properties>

@@ -11,7 +11,7 @@
   <artifactId>ordinal-cluster-modules</artifactId>
   <packaging>pom</packaging>
   <name>Ordinal: beyond the store</name>
-  <description>The cluster half, and the laboratory and packaging modules that the store's tests do not need</description>
+  <description>The cluster half, and the laboratory and packaging modules that need it</description>
 
   <profiles>
     <profile>
@@ -35,17 +35,10 @@
         <module>ecs-cli</module>
         <module>extension</module>
         <module>replay</module>
-        <module>../lab/architecture</module>
-        <module>../lab/ci</module>
         <module>../lab/browser</module>
-        <module>../lab/bench</module>
-        <module>../lab/bench-systems</module>
-        <module>../lab/microbench</module>
         <module>../lab/experiment</module>
         <module>../packaging/distribution</module>
-        <module>../packaging/bom</module>
         <module>../lab/integration</module>
-        <module>../lab/compatibility</module>
       </modules>
     </profile>
     <profile>

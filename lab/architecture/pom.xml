@@ -50,36 +50,6 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-cluster-extension</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-node</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-cloud</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-ecs-cli</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-replay</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-schedulers</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-cli</artifactId>
       <scope>test</scope>
     </dependency>
@@ -96,11 +66,6 @@
     <dependency>
       <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-bench</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-experiment</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -132,4 +97,68 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>all</id>
+      <activation>
+        <activeByDefault>true</activeByDefault>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-cluster-extension</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-node</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-cloud</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-ecs-cli</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-replay</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-experiment</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-schedulers</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- The same rules, on the store's classes alone. -->
+      <id>store</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <!-- These need the classes of the cluster half. -->
+              <excludes>
+                <exclude>**/ArchitecturePageTest.java</exclude>
+                <exclude>**/EngineLayersTest.java</exclude>
+              </excludes>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -13,7 +13,6 @@
   <description>Checks the build against releases (docs/upgrading.md) and documentation</description>
 
   <dependencies>
-    <!-- Programs find these two by their coordinates. -->
     <dependency>
       <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-client</artifactId>
@@ -21,18 +20,7 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-scheduler-kit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- Everything that ./ordinal runs. -->
-    <dependency>
-      <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-cli</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-cluster-extension</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -48,37 +36,12 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-node</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-cloud</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-ecs-cli</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-kubernetes</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-store-embedded</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-replay</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -108,11 +71,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-experiment</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>com.github.siom79.japicmp</groupId>
       <artifactId>japicmp</artifactId>
       <scope>test</scope>
@@ -125,21 +83,6 @@
     <dependency>
       <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-terminal</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-agent</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-cluster-engine</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-cluster-manager</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -170,4 +113,114 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>all</id>
+      <activation>
+        <activeByDefault>true</activeByDefault>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-scheduler-kit</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-cluster-extension</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-node</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-cloud</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-ecs-cli</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-testkit</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-replay</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-experiment</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-agent</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-cluster-engine</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-cluster-manager</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- Holds the store alone against the releases. The class Scope says what that leaves out. -->
+      <id>store</id>
+      <build>
+        <!-- The usual folder keeps the classes of all tests. -->
+        <directory>${project.basedir}/target/store</directory>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <!-- javac finds their fixtures. -->
+                  <testIncludes>
+                    <testInclude>**/ApiIT.java</testInclude>
+                    <testInclude>**/ReleasedBackupIT.java</testInclude>
+                    <testInclude>**/ReleasedDataIT.java</testInclude>
+                    <testInclude>**/SurfaceIT.java</testInclude>
+                  </testIncludes>
+                  <testExcludes combine.self="override"/>
+                </configuration>
+              </execution>
+              <execution>
+                <id>integration-tests</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <includes>
+                <include>**/*IT.java</include>
+              </includes>
+              <excludedGroups>long</excludedGroups>
+              <systemPropertyVariables>
+                <ordinal.scope>STORE</ordinal.scope>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -7,6 +7,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Modules depend on each other only as {@code module-edges.txt} allows. */
@@ -106,19 +108,54 @@ class ModuleEdgesTest {
   /** With {@code -Pstore}, Maven has only the modules that the parent POM lists itself. */
   @Test
   void theProfileOfTheStoreHasAllThatItNeeds() throws IOException {
-    String parent = Files.readString(Path.of("../../pom.xml"));
-    String list = parent.substring(0, parent.indexOf("</modules>"));
-    List<String> listed =
-        modules.stream()
-            .map(MavenModule::folder)
-            .filter(folder -> list.contains("<module>" + folder + "</module>"))
-            .toList();
+    List<String> listed = ofTheStoresProfile();
 
-    assertThat(listed).contains("chaos-tests").noneMatch(folder -> folder.startsWith("cluster/"));
-    listed.forEach(folder -> assertThat(builtWith(folder)).as(folder).isSubsetOf(listed));
-    assertThat(builtWith("packaging/store"))
-        .filteredOn(folder -> !folder.equals("packaging/store"))
-        .isSubsetOf(listed);
+    assertThat(listed)
+        .contains("chaos-tests", "lab/architecture", "lab/bench-systems", "lab/compatibility")
+        .noneMatch(folder -> folder.startsWith("cluster/"));
+    for (MavenModule module : modules) {
+      if (listed.contains(module.folder()) || module.folder().equals("packaging/store")) {
+        assertThat(neededWithTheStoresProfile(module)).as(module.folder()).isSubsetOf(listed);
+      }
+    }
+  }
+
+  @Test
+  void theProfileOfTheStoreLeavesOutOnlyWhatNeedsTheClusterHalf() throws IOException {
+    String pom = pom("cluster");
+
+    assertThat(modules)
+        .extracting(MavenModule::folder)
+        .filteredOn(folder -> pom.contains("<module>../" + folder + "</module>"))
+        .isNotEmpty()
+        .allSatisfy(
+            folder -> assertThat(builtWith(folder)).anyMatch(to -> to.startsWith("cluster/")));
+  }
+
+  private List<String> ofTheStoresProfile() throws IOException {
+    String parent = pom(".");
+    String list = parent.substring(0, parent.indexOf("</modules>"));
+    return modules.stream()
+        .map(MavenModule::folder)
+        .filter(folder -> list.contains("<module>" + folder + "</module>"))
+        .toList();
+  }
+
+  /** {@code -Pstore} switches off a module's profile {@code all}. */
+  private static List<String> neededWithTheStoresProfile(MavenModule module) throws IOException {
+    String active = pom(module.folder()).replaceFirst("(?s)<id>all</id>.*?</profile>", "");
+    List<String> needed = new ArrayList<>();
+    for (String to : Stream.concat(module.dependencies().stream(), module.testDependencies().stream()).toList()) {
+      String artifact = pom(to).replaceFirst("(?s).*?\n  (<artifactId>[^\n]*).*", "$1");
+      if (active.contains(artifact)) {
+        needed.add(to);
+      }
+    }
+    return needed;
+  }
+
+  private static String pom(String folder) throws IOException {
+    return Files.readString(Path.of("../..", folder, "pom.xml"));
   }
 
   @Test

@@ -3,7 +3,6 @@ package dev.ordinal.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -14,6 +13,11 @@ import dev.ordinal.architecture.planted.ReadsAClock;
 import dev.ordinal.architecture.planted.RemembersInAStatic;
 import dev.ordinal.architecture.planted.SearchesInParallel;
 import dev.ordinal.architecture.planted.SumsInParallel;
+import dev.ordinal.ci.project.MavenModule;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -23,11 +27,18 @@ class PurityTest {
     Purity.pure(House.PURE).check(House.production());
   }
 
+  /** It looks at the sources, because {@code -Pstore} has only the store's classes. */
   @Test
-  void thePureListNamesOnlyPackagesThatExist() {
+  void thePureListNamesOnlyPackagesThatExist() throws IOException {
+    List<String> sources = new ArrayList<>();
+    for (MavenModule module : Modules.ALL) {
+      for (Path source : Modules.sources(module)) {
+        sources.add(source.toString().replace(File.separatorChar, '.'));
+      }
+    }
     for (String pattern : House.PURE) {
-      DescribedPredicate<JavaClass> inside = JavaClass.Predicates.resideInAPackage(pattern);
-      assertThat(House.production().stream().anyMatch(inside)).as(pattern).isTrue();
+      String folder = ".java." + pattern.replace("..", ".");
+      assertThat(sources.stream().anyMatch(source -> source.contains(folder))).as(pattern).isTrue();
     }
   }
 

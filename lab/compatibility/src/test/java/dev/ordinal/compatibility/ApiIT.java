@@ -3,12 +3,7 @@ package dev.ordinal.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Sets;
-import dev.ordinal.client.Key;
-import dev.ordinal.client.Value;
-import dev.ordinal.common.Backoff;
 import dev.ordinal.common.Internal;
-import dev.ordinal.scheduler.chain.Rules;
-import dev.ordinal.scheduler.chain.Strategy;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
@@ -22,15 +17,11 @@ import japicmp.output.OutputFilter;
 import japicmp.output.stdout.StdoutOutputGenerator;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.chrono.IsoEra;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -82,40 +73,9 @@ class ApiIT {
   @ParameterizedTest
   @MethodSource("releasesThatPromisePatterns")
   void recordPatternsAndSwitchesStillCompile(Release release) throws Exception {
-    assertThat(changedShapes(release))
+    assertThat(PatternShape.changesSince(release))
         .as("promised types have other components or cases: add a new type or method instead")
         .isEmpty();
-  }
-
-  @Test
-  void anotherComponentSubtypeOrConstantIsNoticed() throws Exception {
-    assertThat(changedShapes(Release.named("baeb13f2")))
-        .containsKeys(Rules.class.getName(), Strategy.class.getName())
-        .doesNotContainKey(Key.class.getName());
-    assertThat(PatternShape.of(IsoEra.class).cases()).containsExactly("BCE", "CE");
-  }
-
-  /** Describes each change since {@code release}, by the name of its type. */
-  private static Map<String, String> changedShapes(Release release) throws Exception {
-    Map<String, String> changes = new TreeMap<>();
-    try (URLClassLoader released = release.classLoader()) {
-      for (String name : ExposedTypes.of(release)) {
-        PatternShape before = PatternShape.of(released.loadClass(name));
-        PatternShape now = PatternShape.of(ApiIT.class.getClassLoader().loadClass(name));
-        if (!before.equals(now)) {
-          changes.put(name, "was %s, is %s".formatted(before, now));
-        }
-      }
-    }
-    return changes;
-  }
-
-  @Test
-  void theApiIncludesWhatDocumentedSignaturesExpose() throws Exception {
-    assertThat(ExposedTypes.of(Release.named("460413be")))
-        .contains("dev.ordinal.kit.Policy", "dev.ordinal.client.AccessRule$Grant")
-        .contains("dev.ordinal.manager.catalog.Catalog", "dev.ordinal.manager.model.Service")
-        .doesNotContain("dev.ordinal.client.StoreClient", "dev.ordinal.server.ServerMain");
   }
 
   @Test
@@ -124,6 +84,7 @@ class ApiIT {
     Set<String> promised = new TreeSet<>(ExposedTypes.of(Release.all().getLast()));
     Files.readAllLines(additions).stream()
         .filter(line -> !line.isBlank() && !line.startsWith("#"))
+        .filter(Scope.CURRENT::hasType)
         .forEach(promised::add);
     Set<String> exposed = ExposedTypes.ofThisBuild();
 
@@ -133,28 +94,6 @@ class ApiIT {
     assertThat(Sets.difference(promised, exposed))
         .as("promised types that are gone or marked @Internal")
         .isEmpty();
-  }
-
-  /** Exposes one type in each way. */
-  public interface Sample {
-    Key promised();
-
-    @Internal
-    Value ofAnInternalMethod();
-
-    Backoff ofAnInternalPackage();
-
-    /** An internal type. */
-    @Internal
-    interface Hidden {}
-  }
-
-  @Test
-  void whatIsMarkedInternalIsNoPartOfTheApi() {
-    assertThat(ExposedTypes.of(List.of(Sample.class)))
-        .contains(Sample.class.getName(), Key.class.getName())
-        .doesNotContain(
-            Value.class.getName(), Backoff.class.getName(), Sample.Hidden.class.getName());
   }
 
   /** The types of this build that have these names, in whichever module they are now. */

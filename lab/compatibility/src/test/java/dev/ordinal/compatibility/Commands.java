@@ -56,6 +56,7 @@ public final class Commands {
     PROGRAMS.put("chaos", "dev.ordinal.chaos.campaign.ChaosMain");
     PROGRAMS.put("bench", "dev.ordinal.bench.BenchMain");
     PROGRAMS.put("experiment", "dev.ordinal.experiment.ExperimentMain");
+    PROGRAMS.keySet().removeIf(name -> !Scope.CURRENT.hasCommand(name));
   }
 
   private static final Map<String, String> EXIT_CODES =

@@ -60,6 +60,7 @@ final class ExposedTypes {
   private static List<Class<?>> documented(ClassLoader loader) throws IOException {
     return ClassPath.from(loader).getTopLevelClasses().stream()
         .filter(type -> DOCUMENTED.stream().anyMatch(type.getName()::startsWith))
+        .filter(type -> Scope.CURRENT.hasType(type.getName()))
         .<Class<?>>map(ClassPath.ClassInfo::load)
         .toList();
   }

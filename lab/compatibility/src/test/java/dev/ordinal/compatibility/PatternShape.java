@@ -1,7 +1,10 @@
 package dev.ordinal.compatibility;
 
+import java.net.URLClassLoader;
 import java.lang.reflect.Field;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -27,5 +30,20 @@ record PatternShape(List<String> components, List<String> cases) {
       return Stream.of(type.getFields()).filter(Field::isEnumConstant).map(Field::getName);
     }
     return Stream.ofNullable(type.getPermittedSubclasses()).flatMap(Stream::of).map(Class::getName);
+  }
+
+  /** Describes each change since {@code release}, by the name of its type. */
+  static Map<String, String> changesSince(Release release) throws Exception {
+    Map<String, String> changes = new TreeMap<>();
+    try (URLClassLoader released = release.classLoader()) {
+      for (String name : ExposedTypes.of(release)) {
+        PatternShape before = of(released.loadClass(name));
+        PatternShape now = of(PatternShape.class.getClassLoader().loadClass(name));
+        if (!before.equals(now)) {
+          changes.put(name, "was %s, is %s".formatted(before, now));
+        }
+      }
+    }
+    return changes;
   }
 }

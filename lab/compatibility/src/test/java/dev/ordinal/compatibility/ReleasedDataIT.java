@@ -1,8 +1,6 @@
 package dev.ordinal.compatibility;
 
 import dev.ordinal.local.Launcher;
-import dev.ordinal.testbed.Archive;
-import dev.ordinal.testbed.PlainJvm;
 import dev.ordinal.testbed.Program;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,8 +40,8 @@ class ReleasedDataIT {
 
   private void upgrade(Release release) throws Exception {
     // The first call trains the caches, which should not happen in the middle of the upgrade.
-    Path _ = Archive.home();
-    Launcher upgrade = PlainJvm.launcher(RollingUpgrade.class);
+    Launcher _ = Scope.CURRENT.replicas();
+    Launcher upgrade = Scope.CURRENT.test(RollingUpgrade.class);
     List<String> command = new ArrayList<>(List.of("sh", "-c", IN_OWN_NETWORK, "sh"));
     command.addAll(upgrade.command(List.of(release.name(), folder.toString())));
     Program.run(0, new ProcessBuilder(command).redirectErrorStream(true));

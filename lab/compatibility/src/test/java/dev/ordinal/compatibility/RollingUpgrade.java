@@ -17,7 +17,6 @@ import dev.ordinal.server.backup.Restore;
 import dev.ordinal.server.backup.RestorePlan;
 import dev.ordinal.server.testing.SavedStore;
 import dev.ordinal.server.testing.TestCluster;
-import dev.ordinal.testbed.Ordinal;
 import dev.ordinal.testsupport.TestDefaults;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
@@ -58,7 +57,7 @@ final class RollingUpgrade {
     try (LocalCluster cluster = Past.open(release.launcher(), folder);
         OrdinalClient client = Store.connect(cluster.addresses())) {
       for (int node = 1; node <= cluster.replicas().size(); node++) {
-        restart(cluster, client, node, Ordinal.launcher());
+        restart(cluster, client, node, Scope.CURRENT.replicas());
       }
       List<String> found = new ArrayList<>();
       for (long order = 1; order <= last; order++) {

@@ -4,7 +4,6 @@ import dev.ordinal.cli.OrdinalMain;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.testbed.Http;
-import dev.ordinal.testbed.Ordinal;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -36,7 +35,7 @@ final class Store implements AutoCloseable {
 
   static Store start(Path folder) throws InterruptedException {
     LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(folder, 1);
-    return new Store(LocalCluster.start(Ordinal.launcher(), layout, false));
+    return new Store(LocalCluster.start(Scope.CURRENT.replicas(), layout, false));
   }
 
   /** Returns a client that waits as long as a new replica on a busy machine may need. */

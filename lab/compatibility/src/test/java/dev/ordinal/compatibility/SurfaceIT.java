@@ -22,7 +22,7 @@ class SurfaceIT {
   @ParameterizedTest
   @MethodSource("dev.ordinal.compatibility.Release#all")
   void whatWasReleasedIsStillThere(Release release) throws Exception {
-    assertThat(release.surface().brokenBy(present))
+    assertThat(release.surface().within(Scope.CURRENT).brokenBy(present))
         .as("what programs written for %s rely on; see docs/upgrading.md", release)
         .isEmpty();
   }

@@ -1,0 +1,48 @@
+package dev.ordinal.compatibility;
+
+import dev.ordinal.local.Launcher;
+import dev.ordinal.server.ServerMain;
+import dev.ordinal.testbed.Ordinal;
+import dev.ordinal.testbed.PlainJvm;
+import java.util.List;
+import java.util.Set;
+
+/** The part of the product that this build has, and that is therefore held against the releases. */
+enum Scope {
+  ALL,
+
+  /** {@code mvn verify -Pstore} has neither the cluster half nor an archive. */
+  STORE;
+
+  private static final String PROPERTY = "ordinal.scope";
+
+  static final Scope CURRENT = valueOf(System.getProperty(PROPERTY, ALL.name()));
+
+  private static final List<String> STORE_PACKAGES =
+      List.of("dev.ordinal.client.", "dev.ordinal.embedded.");
+
+  /** The commands that need the cluster half, or that get options from it. */
+  private static final Set<String> CLUSTER_COMMANDS =
+      Set.of(
+          "agent", "batch", "blox", "cloud", "cluster", "console", "ecs-cli", "experiment", "manager", "node",
+          "replay", "run", "scheduler");
+
+  boolean hasType(String name) {
+    return this == ALL || STORE_PACKAGES.stream().anyMatch(name::startsWith);
+  }
+
+  /** Takes the first word after {@code ordinal}. */
+  boolean hasCommand(String name) {
+    return this == ALL || !CLUSTER_COMMANDS.contains(name);
+  }
+
+  /** Starts replicas of this build. */
+  Launcher replicas() {
+    return this == ALL ? Ordinal.launcher() : PlainJvm.launcher(ServerMain.class);
+  }
+
+  /** Starts a class of these tests, in the same scope. */
+  Launcher test(Class<?> main) {
+    return PlainJvm.launcher(main, "-D" + PROPERTY + "=" + name());
+  }
+}
