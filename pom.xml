@@ -849,6 +849,68 @@
           <artifactId>maven-antrun-plugin</artifactId>
           <version>3.2.0</version>
         </plugin>
+        <plugin>
+          <!-- Lists the libraries of a package. One whose POM names none of these licences fails the build: see packaging/README.md. -->
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>license-maven-plugin</artifactId>
+          <version>2.7.1</version>
+          <executions>
+            <execution>
+              <id>libraries</id>
+              <goals>
+                <goal>add-third-party</goal>
+              </goals>
+            </execution>
+          </executions>
+          <configuration>
+            <includedLicenses>
+              <license>Apache-2.0</license>
+              <license>Bouncy Castle Licence</license>
+              <license>BSD-2-Clause</license>
+              <license>BSD-3-Clause</license>
+              <license>EPL-2.0</license>
+              <license>MIT</license>
+              <license>MIT-0</license>
+              <license>Public Domain</license>
+            </includedLicenses>
+            <licenseMerges>
+              <merge>Apache-2.0|Apache 2|Apache 2.0|Apache License 2.0|Apache License, Version 2.0|The Apache License, Version 2.0</merge>
+              <merge>Apache-2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0</merge>
+              <merge>BSD-2-Clause|BSD 2-Clause License</merge>
+              <merge>BSD-3-Clause|BSD Licence 3|Go License|The BSD License</merge>
+              <merge>MIT|MIT License|MIT license|The MIT License</merge>
+            </licenseMerges>
+            <failOnMissing>true</failOnMissing>
+            <failOnBlacklist>true</failOnBlacklist>
+            <excludedGroups>^dev\.ordinal$</excludedGroups>
+            <includedScopes>compile,runtime</includedScopes>
+            <acceptPomPackaging>true</acceptPomPackaging>
+            <force>true</force>
+            <fileTemplate>${maven.multiModuleProjectDirectory}/packaging/licenses/libraries.ftl</fileTemplate>
+            <outputDirectory>${project.build.directory}/licenses</outputDirectory>
+            <thirdPartyFilename>libraries.txt</thirdPartyFilename>
+          </configuration>
+        </plugin>
+        <plugin>
+          <!-- The SBOM of an archive, which only -Prelease makes. -->
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.3</version>
+          <executions>
+            <execution>
+              <id>sbom</id>
+              <goals>
+                <goal>makeBom</goal>
+              </goals>
+            </execution>
+          </executions>
+          <configuration>
+            <projectType>application</projectType>
+            <includeProvidedScope>false</includeProvidedScope>
+            <outputFormat>json</outputFormat>
+            <skipAttach>true</skipAttach>
+          </configuration>
+        </plugin>
       </plugins>
     </pluginManagement>
   </build>

@@ -21,6 +21,7 @@
       </activation>
       <modules>
         <module>client-shaded</module>
+        <module>lab</module>
         <module>release</module>
       </modules>
     </profile>

@@ -25,7 +25,29 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>../licenses/texts</directory>
+        <targetPath>META-INF/licenses</targetPath>
+        <includes>
+          <include>NOTICES.txt</include>
+          <include>BSD-3-Clause.txt</include>
+          <include>MIT.txt</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
+        <configuration>
+          <!-- The plugin adds its folder to the resources. -->
+          <thirdPartyFilename>META-INF/licenses/libraries.txt</thirdPartyFilename>
+        </configuration>
+      </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
@@ -146,7 +168,8 @@
             </goals>
             <configuration>
               <target>
-                <zip destfile="${project.build.directory}/${project.build.finalName}-sources.jar">
+                <zip destfile="${project.build.directory}/${project.build.finalName}-sources.jar"
+                     modificationtime="${project.build.outputTimestamp}">
                   <fileset dir="${project.basedir}/../../client/src/main/java"/>
                   <fileset dir="${project.basedir}/../../base/common/src/main/java"/>
                 </zip>

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Makes ordinal-VERSION.tar.gz, ordinal-lab-VERSION.tar.gz and the Debian package, in target/.
-     For packaging/store, the target `archive` makes ordinal-store-VERSION.tar.gz in the same folder. -->
+<!-- Makes ordinal-VERSION.tar.gz, the Debian package and the Maven repository, in target/.
+     packaging/store calls the target `archive`, and packaging/lab the target `lab`. Their archives land in the same folder. -->
 <project default="all" xmlns:rsel="antlib:org.apache.tools.ant.types.resources.selectors">
   <property name="root" location="${basedir}/../.."/>
   <property name="scripts" location="${root}/packaging/scripts"/>
@@ -19,14 +19,20 @@
     <isset property="on.mac"/>
   </condition>
 
-  <macrodef name="publish">
-    <attribute name="module"/>
-    <attribute name="folder" default="@{module}"/>
+  <!-- The licences that every archive has, and the README of the calling module. -->
+  <macrodef name="describe">
+    <attribute name="readme"/>
     <sequential>
-      <copy file="${root}/@{folder}/target/ordinal-@{module}-${project.version}.jar"
-            todir="${coordinates}/ordinal-@{module}/${project.version}"/>
-      <copy file="${root}/@{folder}/pom.xml"
-            tofile="${coordinates}/ordinal-@{module}/${project.version}/ordinal-@{module}-${project.version}.pom"/>
+      <copy file="${basedir}/README.txt" tofile="${product}/@{readme}">
+        <filterset>
+          <filter token="version" value="${package.version}"/>
+        </filterset>
+      </copy>
+      <copy file="${root}/LICENSE" todir="${product}"/>
+      <copy file="${root}/LICENSE" tofile="${product}/licenses/Apache-2.0.txt"/>
+      <copy todir="${product}/licenses">
+        <fileset dir="${root}/packaging/licenses/texts"/>
+      </copy>
     </sequential>
   </macrodef>
 
@@ -78,7 +84,7 @@
       <patternset includes="**/${lz4.library}"/>
       <flattenmapper/>
     </unzip>
-    <zip destfile="${product}/lib/rocksdbjni.jar">
+    <zip destfile="${product}/lib/rocksdbjni.jar" modificationtime="${project.build.outputTimestamp}">
       <zipfileset src="${rocksdb}" excludes="*.so,*.jnilib,*.dll"/>
     </zip>
 
@@ -86,6 +92,9 @@
       <arg value="${scripts}/wheel"/>
       <arg value="${product}/python"/>
     </exec>
+
+    <describe readme="README.txt"/>
+    <copy file="${basedir}/target/licenses/libraries.txt" todir="${product}/licenses"/>
 
     <!-- For the launcher's version line. It stays empty outside a git checkout. -->
     <mkdir dir="${product}/config"/>
@@ -95,7 +104,6 @@
 
     <tar destfile="${out}/${name}.tar.gz" compression="gzip" longfile="posix">
       <tarfileset dir="${root}" prefix="${name}" filemode="755" username="root" group="root" includes="ordinal"/>
-      <tarfileset dir="${root}" prefix="${name}" username="root" group="root" includes="LICENSE"/>
       <tarfileset dir="${scripts}" prefix="${name}/config" username="root" group="root" includes="help.txt,launcher/*,jvm/*"/>
       <tarfileset dir="${scripts}" prefix="${name}/config" filemode="755" username="root" group="root" includes="learn,supervise"/>
       <tarfileset dir="${root}/packaging/release" prefix="${name}" username="root" group="root" includes="Dockerfile"/>
@@ -111,54 +119,34 @@
     </tar>
   </target>
 
-  <target name="all" depends="archive">
-    <!-- Unpacked over the other, it adds the verbs that test and measure the store. -->
+  <!-- Unpacked over the main archive, it adds the verbs that test and measure the store. -->
+  <target name="lab">
+    <mkdir dir="${out}"/>
+    <delete dir="${product}"/>
+    <copy todir="${product}" preservelastmodified="true">
+      <fileset dir="${root}/packaging/distribution/target/ordinal" includes="lab/*,bench/*"/>
+    </copy>
+    <describe readme="README-lab.txt"/>
+    <!-- The main archive has the other libraries. -->
+    <pathconvert property="own.libraries" pathsep="|">
+      <fileset dir="${product}" includes="*/*.jar"/>
+      <regexpmapper from="([^/]*)\.jar$" to="\1"/>
+    </pathconvert>
+    <copy file="${basedir}/target/licenses/libraries.txt" tofile="${product}/licenses/libraries-lab.txt">
+      <filterchain>
+        <linecontainsregexp>
+          <regexp pattern="^(${own.libraries}) "/>
+        </linecontainsregexp>
+      </filterchain>
+    </copy>
     <tar destfile="${out}/ordinal-lab-${package.version}.tar.gz" compression="gzip" longfile="posix">
       <tarfileset dir="${scripts}" prefix="${name}/config" username="root" group="root" includes="lab"/>
-      <tarfileset dir="${root}/packaging/distribution/target/ordinal" prefix="${name}" username="root" group="root"
-                  includes="lab/*,bench/*"/>
+      <tarfileset dir="${product}" prefix="${name}" username="root" group="root"/>
     </tar>
+  </target>
 
-    <!-- The Java libraries, in a folder that Maven and Gradle read as a repository. -->
-    <property name="coordinates" value="${out}/maven/dev/ordinal"/>
-    <delete dir="${out}/maven"/>
-    <copy todir="${coordinates}/ordinal-client-shaded/${project.version}" flatten="true">
-      <fileset dir="${root}/packaging/client-shaded/target" includes="ordinal-client-shaded-${project.version}*.jar"/>
-    </copy>
-    <copy file="${basedir}/client.pom" tofile="${coordinates}/ordinal-client-shaded/${project.version}/ordinal-client-shaded-${project.version}.pom">
-      <filterset>
-        <filter token="version" value="${project.version}"/>
-        <filter token="slf4j" value="${slf4j.version}"/>
-        <filter token="jspecify" value="${jspecify.version}"/>
-      </filterset>
-    </copy>
-    <copy file="${root}/packaging/bom/pom.xml" tofile="${coordinates}/ordinal-bom/${project.version}/ordinal-bom-${project.version}.pom"/>
-    <copy file="${root}/pom.xml" tofile="${coordinates}/ordinal-parent/${project.version}/ordinal-parent-${project.version}.pom"/>
-    <!-- The BOM's other artifacts, those of earlier releases, and those that they depend on. -->
-    <publish module="client"/>
-    <publish module="scheduler-kit" folder="packaging/scheduler-kit"/>
-    <publish module="testkit" folder="cluster/testkit"/>
-    <publish module="store-embedded"/>
-    <publish module="store-server"/>
-    <publish module="consensus"/>
-    <publish module="journal"/>
-    <publish module="local-cluster" folder="store-local"/>
-    <publish module="cluster-manager" folder="cluster/manager"/>
-    <publish module="agent" folder="cluster/agent"/>
-    <publish module="schedulers" folder="cluster/schedulers"/>
-    <publish module="cluster-engine" folder="cluster/engine"/>
-    <publish module="cluster-model" folder="cluster/model"/>
-    <publish module="cluster" folder="cluster/api"/>
-    <publish module="rocksdb" folder="base/rocksdb"/>
-    <publish module="http" folder="base/http"/>
-    <publish module="terminal" folder="base/terminal"/>
-    <publish module="common" folder="base/common"/>
-    <publish module="proto"/>
-    <!-- Maven 4 refuses a file without a checksum. -->
-    <checksum algorithm="SHA-1" fileext=".sha1">
-      <fileset dir="${out}/maven" includes="**/*.jar,**/*.pom"/>
-    </checksum>
-
+  <target name="all" depends="archive">
+    <ant antfile="${basedir}/repository.xml" inheritRefs="true"/>
     <antcall target="debian" inheritRefs="true"/>
     <!-- .ci/check compares its time with the sources. -->
     <touch file="${out}/packed"/>

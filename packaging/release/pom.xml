@@ -85,6 +85,7 @@
       <artifactId>ordinal-store</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
+      <scope>test</scope>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -92,12 +93,13 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Only so that its folder is there first: the second archive has the tools of the laboratory from it. -->
+    <!-- Only so that it is built first: this module marks all packages as made. -->
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-distribution</artifactId>
+      <artifactId>ordinal-lab</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
+      <scope>test</scope>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -109,6 +111,10 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
+      </plugin>
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
         <dependencies>
@@ -137,6 +143,28 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- For packaging/scripts/release: adds the SBOM, and the sources and javadoc of the Maven repository. -->
+      <id>release</id>
+      <properties>
+        <documented>true</documented>
+      </properties>
+      <dependencies>
+        <!-- javadoc must find the annotations of the sources. -->
+        <dependency>
+          <groupId>io.soabase.record-builder</groupId>
+          <artifactId>record-builder-core</artifactId>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>arm</id>
       <activation>

@@ -12,9 +12,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -33,7 +31,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MavenProjectsIT {
   private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
   private static final String QUICK_START = "-XX:TieredStopAtLevel=1";
-  private static final String ORDINAL = "ordinal";
 
   private static final String PROGRAM =
       """
@@ -56,12 +53,13 @@ class MavenProjectsIT {
 
   private Path folder;
   private LocalCluster store;
-  private Path repository;
+  private LocalRepository repository;
 
   @BeforeAll
   void start(@TempDir Path empty) throws Exception {
     folder = empty;
-    repository = repository();
+    repository = new LocalRepository(folder.resolve("repository"));
+    copy(Archive.product().resolveSibling("maven/dev/ordinal"), repository.ours(), Set.of());
     store =
         LocalCluster.start(
             Ordinal.launcher(), LocalCluster.Layout.onFreePorts(folder.resolve("data"), 1), false);
@@ -70,11 +68,7 @@ class MavenProjectsIT {
   @AfterAll
   void stop() throws IOException {
     store.close();
-    try (Stream<Path> shallow = Files.walk(repository, 2)) {
-      for (Path link : shallow.filter(Files::isSymbolicLink).toList()) {
-        Files.delete(link);
-      }
-    }
+    repository.close();
   }
 
   @Test
@@ -89,7 +83,7 @@ class MavenProjectsIT {
     Files.writeString(project.resolve("pom.xml"), pom(dependency));
     Path sources = Files.createDirectories(project.resolve("src/main/java"));
     Files.writeString(sources.resolve("Hello.java"), PROGRAM);
-    maven(project, "compile", "dependency:copy-dependencies");
+    repository.maven(project, "compile", "dependency:copy-dependencies");
     assertThat(
             Program.run(
                 0,
@@ -112,7 +106,7 @@ class MavenProjectsIT {
   void aReleasedArtifactHasItsDocumentedClasses(String artifact, String type) throws Exception {
     Path project = Files.createDirectories(folder.resolve(artifact));
     String version;
-    try (Stream<Path> versions = Files.list(repository.resolve("dev/ordinal/ordinal-bom"))) {
+    try (Stream<Path> versions = Files.list(repository.ours().resolve("ordinal-bom"))) {
       version = versions.findFirst().orElseThrow().getFileName().toString();
     }
     String dependency =
@@ -125,7 +119,7 @@ class MavenProjectsIT {
         """
             .formatted(artifact, version);
     Files.writeString(project.resolve("pom.xml"), pom(dependency));
-    maven(project, "dependency:copy-dependencies");
+    repository.maven(project, "dependency:copy-dependencies");
     Path policy =
         Files.writeString(
             project.resolve("Idle.java"),
@@ -142,7 +136,7 @@ class MavenProjectsIT {
   void aSpringBootApplicationCountsItsVisitsInTheStore() throws Exception {
     Path project = folder.resolve("spring-boot");
     copy(Page.PROJECT.resolve("examples/spring-boot"), project, Set.of("target"));
-    maven(project, "package");
+    repository.maven(project, "package");
     int port = Ports.free(1).getFirst();
     Process application =
         Program.of(
@@ -172,7 +166,7 @@ class MavenProjectsIT {
       Files.copy(Page.PROJECT.resolve("examples/replay").resolve(file), empty.resolve(file));
     }
     try (Reader reader = new Reader(empty, TutorialPorts.reserve())) {
-      reader.export(mavenVariables());
+      reader.export(repository.variables());
       reader.follow(Page.read(TutorialsIT.WITH_MAVEN).text());
     }
     assertThat(empty.resolve("replay.html")).content().contains("SmallestFirst");
@@ -201,7 +195,7 @@ class MavenProjectsIT {
     copy(Page.PROJECT.resolve("examples/spring-scheduler"), project, Set.of("target"));
     Path pom = project.resolve("pom.xml");
     Files.writeString(pom, change.apply(Files.readString(pom)));
-    maven(project, "test", "-DfailIfNoTests");
+    repository.maven(project, "test", "-DfailIfNoTests");
   }
 
   private static String pom(String dependency) {
@@ -220,50 +214,6 @@ class MavenProjectsIT {
     </project>
     """
         .formatted(dependency);
-  }
-
-  private void maven(Path project, String... goals) throws IOException, InterruptedException {
-    List<String> words = Stream.concat(Stream.of("mvn", "-q", "-B"), Stream.of(goals)).toList();
-    ProcessBuilder maven = new ProcessBuilder(words).directory(project.toFile());
-    maven.environment().putAll(mavenVariables());
-    Program.run(0, maven.redirectErrorStream(true));
-  }
-
-  /** Includes the variables of this user, who may need them to reach a registry. */
-  private Map<String, String> mavenVariables() {
-    Map<String, String> variables = new HashMap<>(System.getenv());
-    variables.put("JAVA_HOME", System.getProperty("java.home"));
-    variables.merge(
-        "MAVEN_OPTS",
-        " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dmaven.repo.local=" + repository,
-        String::concat);
-    return variables;
-  }
-
-  /**
-   * A local repository with our packages as the build makes them, whatever this user has installed
-   * of them. All others are those of the user.
-   */
-  private Path repository() throws IOException {
-    Path built = Archive.product().resolveSibling("maven");
-    Path local = Files.createDirectories(folder.resolve("repository"));
-    Path group = Path.of("dev").resolve(ORDINAL);
-    Path users = Path.of(System.getProperty("user.home"), ".m2", "repository");
-    link(users, local, "dev");
-    link(users.resolve("dev"), Files.createDirectories(local.resolve("dev")), ORDINAL);
-    copy(built.resolve(group), local.resolve(group), Set.of());
-    return local;
-  }
-
-  /** Links to everything in {@code from}, except for {@code other}. */
-  private static void link(Path from, Path into, String other) throws IOException {
-    if (Files.isDirectory(from)) {
-      try (Stream<Path> inside = Files.list(from)) {
-        for (Path each : inside.filter(path -> !path.endsWith(other)).toList()) {
-          Files.createSymbolicLink(into.resolve(each.getFileName()), each);
-        }
-      }
-    }
   }
 
   private static void copy(Path from, Path into, Set<String> without) throws IOException {
