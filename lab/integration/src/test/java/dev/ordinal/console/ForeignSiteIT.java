@@ -157,7 +157,7 @@ class ForeignSiteIT {
 
   @Test
   void onlyFilesWhoseAddressNamesTheirContentMayBeCached() {
-    Matcher script = Pattern.compile("/\\w+/main\\.js").matcher(visitor.get("/").body());
+    Matcher script = Pattern.compile("/\\w+/cluster-main\\.js").matcher(visitor.get("/").body());
     assertThat(script.find()).isTrue();
 
     assertThat(caching(script.group())).contains("immutable");
