@@ -863,16 +863,7 @@
             </execution>
           </executions>
           <configuration>
-            <includedLicenses>
-              <license>Apache-2.0</license>
-              <license>Bouncy Castle Licence</license>
-              <license>BSD-2-Clause</license>
-              <license>BSD-3-Clause</license>
-              <license>EPL-2.0</license>
-              <license>MIT</license>
-              <license>MIT-0</license>
-              <license>Public Domain</license>
-            </includedLicenses>
+            <includedLicenses>Apache-2.0|Bouncy Castle Licence|BSD-2-Clause|BSD-3-Clause|EPL-2.0|MIT|MIT-0|Public Domain</includedLicenses>
             <licenseMerges>
               <merge>Apache-2.0|Apache 2|Apache 2.0|Apache License 2.0|Apache License, Version 2.0|The Apache License, Version 2.0</merge>
               <merge>Apache-2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0</merge>

@@ -33,7 +33,7 @@
 
       <local name="has.classes"/>
       <available property="has.classes" file="@{work}/sources/dev"/>
-      <javadoc if:set="has.classes" destdir="@{work}/javadoc" classpathref="maven.compile.classpath" failonerror="true"
+      <javadoc if:set="has.classes" destdir="@{work}/javadoc" classpathref="maven.test.classpath" failonerror="true"
                windowtitle="ordinal-@{module} ${project.version}" encoding="UTF-8" docencoding="UTF-8" locale="en">
         <packageset dir="@{work}/sources"/>
         <arg line="-quiet -notimestamp --no-fonts -Xdoclint:none -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1"/>

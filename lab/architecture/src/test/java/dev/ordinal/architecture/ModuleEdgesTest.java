@@ -145,7 +145,9 @@ class ModuleEdgesTest {
   private static List<String> neededWithTheStoresProfile(MavenModule module) throws IOException {
     String active = pom(module.folder()).replaceFirst("(?s)<id>all</id>.*?</profile>", "");
     List<String> needed = new ArrayList<>();
-    for (String to : Stream.concat(module.dependencies().stream(), module.testDependencies().stream()).toList()) {
+    for (String to :
+        Stream.concat(module.dependencies().stream(), module.testDependencies().stream())
+            .toList()) {
       String artifact = pom(to).replaceFirst("(?s).*?\n  (<artifactId>[^\n]*).*", "$1");
       if (active.contains(artifact)) {
         needed.add(to);

@@ -73,9 +73,13 @@ class LicensesIT {
             .toList();
     List<Path> jars = foreignJars();
 
-    assertThat(folder.resolve("README" + suffix + ".txt")).content().containsPattern("^Ordinal \\d");
+    assertThat(folder.resolve("README" + suffix + ".txt"))
+        .content()
+        .containsPattern("^Ordinal \\d");
     assertThat(folder.resolve("LICENSE")).isNotEmptyFile();
-    assertThat(jars).isNotEmpty().allMatch(jar -> libraries.stream().anyMatch(each -> each.isIn(jar)));
+    assertThat(jars)
+        .isNotEmpty()
+        .allMatch(jar -> libraries.stream().anyMatch(each -> each.isIn(jar)));
     for (Library library : libraries) {
       List<Path> own = jars.stream().filter(library::isIn).toList();
       assertThat(own).as("the jars of %s", library).isNotEmpty();
@@ -91,28 +95,40 @@ class LicensesIT {
         .anyMatch(line -> line.startsWith(library.group() + " ("));
     assertThat(library.licenses())
         .as("%s needs the text of its licence in packaging/licenses/texts", library)
-        .anyMatch(name -> NEED_NO_TEXT.contains(name) || Files.exists(folder.resolve("licenses/" + name + ".txt")));
+        .anyMatch(name ->
+            NEED_NO_TEXT.contains(name)
+                || Files.exists(folder.resolve("licenses/" + name + ".txt")));
   }
 
   private List<Path> foreignJars() throws IOException {
     try (Stream<Path> files = Files.walk(folder, 2)) {
-      return files.filter(file -> file.getFileName().toString().matches("(?!ordinal-).*\\.jar")).toList();
+      return files
+          .filter(file -> file.getFileName().toString().matches("(?!ordinal-).*\\.jar"))
+          .toList();
     }
   }
 
   private static boolean hasLicense(Path jar) throws IOException {
     try (ZipFile zip = new ZipFile(jar.toFile())) {
-      return zip.stream().map(ZipEntry::getName).anyMatch(name -> name.matches("(.*/)?LICENSE(\\.txt|\\.md)?"));
+      return zip.stream()
+          .map(ZipEntry::getName)
+          .anyMatch(name -> name.matches("(.*/)?LICENSE(\\.txt|\\.md)?"));
     }
   }
 
   @Test
   void theShadedClientNamesWhatItBundles() throws Exception {
     Path artifact = Archive.product().resolveSibling("maven/dev/ordinal/ordinal-client-shaded");
-    String unpack = "for jar in \"$1\"/*/*.jar; do \"$0/bin/jar\" -xf \"$jar\" META-INF/licenses; done";
-    Program.run(0, Program.of(folder, "sh", "-ec", unpack, System.getProperty("java.home"), artifact.toString()));
+    String unpack =
+        "for jar in \"$1\"/*/*.jar; do \"$0/bin/jar\" -xf \"$jar\" META-INF/licenses; done";
+    Program.run(
+        0,
+        Program.of(
+            folder, "sh", "-ec", unpack, System.getProperty("java.home"), artifact.toString()));
 
-    assertThat(folder.resolve("META-INF/licenses/libraries.txt")).content().contains("| com.google.protobuf | BSD-3-Clause |", "| io.netty |");
+    assertThat(folder.resolve("META-INF/licenses/libraries.txt"))
+        .content()
+        .contains("| com.google.protobuf | BSD-3-Clause |", "| io.netty |");
     assertThat(folder.resolve("META-INF/licenses/NOTICES.txt")).isNotEmptyFile();
     assertThat(folder.resolve("META-INF/licenses/BSD-3-Clause.txt")).isNotEmptyFile();
   }
@@ -124,15 +140,31 @@ class LicensesIT {
     "<licenses><license><name>SSPL-1.0</name></license></licenses>, forbidden licenses"
   })
   void aLibraryWithoutAKnownLicenceFailsTheBuild(String licenses, String error) throws Exception {
-    SourceCopy sources = SourceCopy.of(folder.resolve("sources"), "pom.xml", ".mvn", "packaging/licenses", "packaging/lab");
+    SourceCopy sources =
+        SourceCopy.of(
+            folder.resolve("sources"), "pom.xml", ".mvn", "packaging/licenses", "packaging/lab");
     Path pom = sources.folder().resolve("packaging/lab/pom.xml");
-    String planted = "<dependency><groupId>example</groupId><artifactId>planted</artifactId><version>1</version><type>pom</type></dependency>";
-    Files.writeString(pom, Files.readString(pom).replaceFirst("(?s)<dependency>.*?</dependency>", planted));
+    String planted =
+        """
+        <dependency>
+          <groupId>example</groupId><artifactId>planted</artifactId><version>1</version>
+          <type>pom</type>
+        </dependency>
+        """;
+    Files.writeString(
+        pom, Files.readString(pom).replaceFirst("(?s)<dependency>.*?</dependency>", planted));
     Files.writeString(sources.folder().resolve("library.xml"), LIBRARY.formatted(licenses));
-    String modules = "<modules><module>library.xml</module><module>packaging/lab</module></modules>";
-    Files.writeString(sources.folder().resolve("both.xml"), LIBRARY.replace("planted", "both").formatted(modules));
+    String modules =
+        "<modules><module>library.xml</module><module>packaging/lab</module></modules>";
+    Files.writeString(
+        sources.folder().resolve("both.xml"),
+        LIBRARY.replace("planted", "both").formatted(modules));
 
-    assertThat(Program.run(1, sources.command("mvn", "-B", "-f", "both.xml", "-Dunchecked", "generate-resources")))
+    assertThat(
+            Program.run(
+                1,
+                sources.command(
+                    "mvn", "-B", "-f", "both.xml", "-Dunchecked", "generate-resources")))
         .contains("example:planted", error);
   }
 }

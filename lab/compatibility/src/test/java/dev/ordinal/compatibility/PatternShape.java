@@ -1,7 +1,7 @@
 package dev.ordinal.compatibility;
 
-import java.net.URLClassLoader;
 import java.lang.reflect.Field;
+import java.net.URLClassLoader;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -97,7 +97,8 @@ class ReleaseFolderIT {
           log.Fatal(err)
         }
         defer placer.Close()
-        placed, err := placer.Place(ctx, ordinal.Task{Key: "task/go", Size: ordinal.Amounts{"cpu": 4}})
+        task := ordinal.Task{Key: "task/go", Size: ordinal.Amounts{"cpu": 4}}
+        placed, err := placer.Place(ctx, task)
         if err != nil {
           log.Fatal(err)
         }
@@ -132,7 +133,9 @@ class ReleaseFolderIT {
   void everyFileHasItsChecksum() throws Exception {
     assertThat(shell(release, "sha256sum --check SHA256SUMS").lines())
         .containsExactlyInAnyOrderElementsOf(
-            shell(release, "find * -type f ! -name SHA256SUMS -printf '%p: OK\\n'").lines().toList())
+            shell(release, "find * -type f ! -name SHA256SUMS -printf '%p: OK\\n'")
+                .lines()
+                .toList())
         .anyMatch(line -> line.endsWith(".deb: OK"));
   }
 
@@ -145,8 +148,12 @@ class ReleaseFolderIT {
         .isNotEmpty()
         .allSatisfy(jar ->
             assertThat(jars)
-                .contains(jar.replace(".jar", "-sources.jar"), jar.replace(".jar", "-javadoc.jar")));
-    assertThat(shell(release, "for jar in maven/dev/ordinal/ordinal-client/*/*-[js]*.jar; do $JAVA_HOME/bin/jar tf $jar; done"))
+                .contains(
+                    jar.replace(".jar", "-sources.jar"), jar.replace(".jar", "-javadoc.jar")));
+    assertThat(
+            shell(
+                release,
+                "ls maven/*/*/ordinal-client/*/*.jar | xargs -n 1 $JAVA_HOME/bin/jar tf"))
         .contains("dev/ordinal/client/Placer.java", "dev/ordinal/client/Placer.html");
   }
 
@@ -159,7 +166,9 @@ class ReleaseFolderIT {
               .map(each -> each.path("name").asString())
               .distinct();
       Stream<String> packed =
-          shell(release, "tar -tzf %s.tar.gz | grep -E '^[^/]+/(lib|kubernetes)/.*jar$'".formatted(name))
+          shell(
+                  release,
+                  "tar -tzf %s.tar.gz | grep -E '^[^/]+/(lib|kubernetes)/.*jar$'".formatted(name))
               .lines()
               .map(jar -> jar.replaceAll(".*/|(-\\d.*)?\\.jar$", ""))
               .distinct();
@@ -188,7 +197,11 @@ class ReleaseFolderIT {
         """;
     String image = release.resolve("ordinal-image-" + version + ".tar.gz").toString();
 
-    assertThat(Program.run(0, sources.command(".ci/with-engine", "sh", "-ec", script, image, "ordinal:" + version)))
+    assertThat(
+            Program.run(
+                0,
+                sources.command(
+                    ".ci/with-engine", "sh", "-ec", script, image, "ordinal:" + version)))
         .contains("Usage: ordinal put");
   }
 
@@ -217,11 +230,14 @@ class ReleaseFolderIT {
   private String placeInJava(String connect) throws Exception {
     Path project = Files.createDirectory(folder.resolve("java"));
     Files.writeString(project.resolve("Place.java"), JAVA);
-    Files.writeString(project.resolve("pom.xml"), POM.formatted(release.resolve("maven").toUri(), version));
+    Files.writeString(
+        project.resolve("pom.xml"), POM.formatted(release.resolve("maven").toUri(), version));
     try (LocalRepository repository = new LocalRepository(folder.resolve("repository"))) {
       repository.maven(project, "dependency:copy-dependencies");
     }
-    return shell(project, connect + "$JAVA_HOME/bin/java -cp 'target/dependency/*' Place.java $ORDINAL_ADDRESSES");
+    return shell(
+        project,
+        connect + "$JAVA_HOME/bin/java -cp 'target/dependency/*' Place.java $ORDINAL_ADDRESSES");
   }
 
   /** The interpreter has the wheel's dependencies already, so pip needs no registry. */
@@ -241,7 +257,8 @@ class ReleaseFolderIT {
   /** The release is the only proxy. gRPC and protobuf come from the folder of Go's tools. */
   private String placeInGo(String connect) throws Exception {
     Path project = Files.createDirectory(folder.resolve("go"));
-    String module = shell(release, "find go -name '*.mod' -exec sed -n 's/^module //p' {} +").strip();
+    String module =
+        shell(release, "find go -name '*.mod' -exec sed -n 's/^module //p' {} +").strip();
     Files.writeString(project.resolve("main.go"), GO.formatted(module));
     String script =
         """

@@ -52,10 +52,12 @@ class ReleaseRefusalsIT {
   @ValueSource(strings = {WHEEL, "packaging/release/charts/ordinal/Chart.yaml"})
   void aPackageOfAnotherVersionIsRefused(String name) throws Exception {
     Path file = sources.folder().resolve(name);
-    Files.writeString(file, Files.readString(file).replaceFirst("(?m)(?<=^version.{2,4})\\d+", "99"));
+    Files.writeString(
+        file, Files.readString(file).replaceFirst("(?m)(?<=^version.{2,4})\\d+", "99"));
     sources.commit();
 
-    assertThat(Program.run(2, sources.release(release))).contains(name + " needs the line: version");
+    assertThat(Program.run(2, sources.release(release)))
+        .contains(name + " needs the line: version");
   }
 
   /** The versions are checked first, so this also shows that the project's versions agree. */

@@ -24,8 +24,19 @@ enum Scope {
   /** The commands that need the cluster half, or that get options from it. */
   private static final Set<String> CLUSTER_COMMANDS =
       Set.of(
-          "agent", "batch", "blox", "cloud", "cluster", "console", "ecs-cli", "experiment", "manager", "node",
-          "replay", "run", "scheduler");
+          "agent",
+          "batch",
+          "blox",
+          "cloud",
+          "cluster",
+          "console",
+          "ecs-cli",
+          "experiment",
+          "manager",
+          "node",
+          "replay",
+          "run",
+          "scheduler");
 
   boolean hasType(String name) {
     return this == ALL || STORE_PACKAGES.stream().anyMatch(name::startsWith);
