@@ -2,6 +2,7 @@ package dev.ordinal.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.hash.Hashing;
 import dev.ordinal.local.Ports;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -9,7 +10,9 @@ import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -163,6 +166,17 @@ class ForeignSiteIT {
     assertThat(caching(script.group())).contains("immutable");
     assertThat(List.of("/", "/main.js", "/api/entry", "/0123456789abcdef/main.js"))
         .allSatisfy(path -> assertThat(caching(path)).isEqualTo("no-store"));
+  }
+
+  /** Otherwise a browser shows an empty page. */
+  @Test
+  void thePolicyAllowsTheImportMapAsItIsServed() {
+    HttpResponse<String> page = visitor.get("/");
+    String map = page.body().replaceFirst("(?s).*?\"importmap\">(.*?)</script>.*", "$1");
+    byte[] hash = Hashing.sha256().hashString(map, StandardCharsets.UTF_8).asBytes();
+
+    assertThat(page.headers().firstValue("Content-Security-Policy").orElseThrow())
+        .contains("'sha256-" + Base64.getEncoder().encodeToString(hash) + "'");
   }
 
   private static String caching(String path) {

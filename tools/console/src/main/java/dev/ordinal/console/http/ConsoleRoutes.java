@@ -107,7 +107,7 @@ public final class ConsoleRoutes {
               .find(path)
               .orElseThrow(
                   () -> new Denied(Denied.Reason.NOT_FOUND, "The console has no file " + path));
-      return Optional.of(Replies.file(file, files.isLasting(path)));
+      return Optional.of(Replies.file(file, files.isLasting(path), files.importMapSource()));
     } catch (RuntimeException failure) {
       return Optional.of(Replies.failure(failure));
     }

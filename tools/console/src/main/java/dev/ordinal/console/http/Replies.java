@@ -30,8 +30,7 @@ final class Replies {
 
   /** Trusted Types without a policy: no script can turn text into markup, even by mistake. */
   private static final String POLICY =
-      "default-src 'none'; script-src 'self' %s; style-src 'self'; img-src 'self';"
-              .formatted(WebFiles.importMapSource())
+      "default-src 'none'; script-src 'self'%s; style-src 'self'; img-src 'self';"
           + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
           + " require-trusted-types-for 'script'; trusted-types 'none'";
 
@@ -48,9 +47,13 @@ final class Replies {
     return guarded(HttpListener.answer(HttpResponseStatus.OK, "application/json", json(view)));
   }
 
-  static FullHttpResponse file(WebFiles.WebFile file, boolean isLasting) {
+  /** {@code inlineScript} is the source by which the policy allows the page's import map. */
+  static FullHttpResponse file(WebFiles.WebFile file, boolean isLasting, String inlineScript) {
     FullHttpResponse response =
         guarded(HttpListener.answer(HttpResponseStatus.OK, file.type(), file.text()));
+    response
+        .headers()
+        .set(HttpHeaderNames.CONTENT_SECURITY_POLICY, POLICY.formatted(" " + inlineScript));
     if (isLasting) {
       response.headers().set(HttpHeaderNames.CACHE_CONTROL, "max-age=31536000, immutable");
     }
@@ -109,7 +112,7 @@ final class Replies {
   private static <T extends HttpResponse> T guarded(T response) {
     response
         .headers()
-        .set(HttpHeaderNames.CONTENT_SECURITY_POLICY, POLICY)
+        .set(HttpHeaderNames.CONTENT_SECURITY_POLICY, POLICY.formatted(""))
         .set(HttpHeaderNames.CACHE_CONTROL, "no-store")
         .set("X-Content-Type-Options", "nosniff")
         .set("Referrer-Policy", "same-origin")

@@ -86,8 +86,8 @@ final class WebFiles {
   }
 
   /** The source by which a content security policy allows the page's only inline script. */
-  static String importMapSource() {
-    Matcher map = IMPORT_MAP.matcher(text(PAGE));
+  String importMapSource() {
+    Matcher map = IMPORT_MAP.matcher(index.text());
     if (!map.find()) {
       throw new IllegalStateException("index.html has no import map");
     }
