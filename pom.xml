@@ -873,7 +873,7 @@
             </licenseMerges>
             <failOnMissing>true</failOnMissing>
             <failOnBlacklist>true</failOnBlacklist>
-            <excludedGroups>^dev\.ordinal$</excludedGroups>
+            <excludedGroups>dev.ordinal</excludedGroups>
             <includedScopes>compile,runtime</includedScopes>
             <acceptPomPackaging>true</acceptPomPackaging>
             <force>true</force>
