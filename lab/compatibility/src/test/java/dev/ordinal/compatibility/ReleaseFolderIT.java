@@ -152,8 +152,7 @@ class ReleaseFolderIT {
                     jar.replace(".jar", "-sources.jar"), jar.replace(".jar", "-javadoc.jar")));
     assertThat(
             shell(
-                release,
-                "ls maven/*/*/ordinal-client/*/*.jar | xargs -n 1 $JAVA_HOME/bin/jar tf"))
+                release, "ls maven/*/*/ordinal-client/*/*.jar | xargs -n 1 $JAVA_HOME/bin/jar tf"))
         .contains("dev/ordinal/client/Placer.java", "dev/ordinal/client/Placer.html");
   }
 

@@ -6,6 +6,8 @@ import dev.ordinal.testbed.Ordinal;
 import dev.ordinal.testbed.PlainJvm;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The part of the product that this build has, and that is therefore held against the releases. */
 enum Scope {
@@ -21,7 +23,7 @@ enum Scope {
   private static final List<String> STORE_PACKAGES =
       List.of("dev.ordinal.client.", "dev.ordinal.embedded.");
 
-  /** The commands that need the cluster half, or that get options from it. */
+  /** The commands that need the cluster half. */
   private static final Set<String> CLUSTER_COMMANDS =
       Set.of(
           "agent",
@@ -38,6 +40,12 @@ enum Scope {
           "run",
           "scheduler");
 
+  private static final Pattern OF_A_COMMAND = Pattern.compile("\\w+ ordinal (\\S+)");
+
+  private static final Pattern CLUSTER_RIGHT =
+      Pattern.compile(
+          "option ordinal access \\w+ --(agent|exec|schedule|team|use-.*|.*-(cluster|family))");
+
   boolean hasType(String name) {
     return this == ALL || STORE_PACKAGES.stream().anyMatch(name::startsWith);
   }
@@ -45,6 +53,14 @@ enum Scope {
   /** Takes the first word after {@code ordinal}. */
   boolean hasCommand(String name) {
     return this == ALL || !CLUSTER_COMMANDS.contains(name);
+  }
+
+  /** Takes the name of a fact of a {@link Surface}. */
+  boolean hasFact(String name) {
+    Matcher command = OF_A_COMMAND.matcher(name);
+    return this == ALL
+        || !command.lookingAt()
+        || (hasCommand(command.group(1)) && !CLUSTER_RIGHT.matcher(name).matches());
   }
 
   /** Starts replicas of this build. */

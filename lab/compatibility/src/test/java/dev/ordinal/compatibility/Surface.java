@@ -7,8 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -17,7 +15,6 @@ import java.util.stream.Collectors;
  */
 record Surface(Map<String, String> facts) {
   private static final String IS = " = ";
-  private static final Pattern OF_A_COMMAND = Pattern.compile("\\w+ ordinal (\\S+)");
 
   Surface {
     facts = new TreeMap<>(facts);
@@ -41,14 +38,10 @@ record Surface(Map<String, String> facts) {
             .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1])));
   }
 
-  /** Returns the facts but for those of commands that {@code scope} lacks. */
+  /** Returns the facts about what {@code scope} has. */
   Surface within(Scope scope) {
     Map<String, String> kept = new TreeMap<>(facts);
-    kept.keySet()
-        .removeIf(what -> {
-          Matcher command = OF_A_COMMAND.matcher(what);
-          return command.lookingAt() && !scope.hasCommand(command.group(1));
-        });
+    kept.keySet().removeIf(what -> !scope.hasFact(what));
     return new Surface(kept);
   }
 
