@@ -45,65 +45,12 @@ class ReleaseFolderIT {
       }
       """;
 
-  private static final String POM =
-      """
-      <project>
-        <modelVersion>4.0.0</modelVersion>
-        <groupId>example</groupId>
-        <artifactId>place</artifactId>
-        <version>1</version>
-        <repositories>
-          <repository><id>ordinal</id><url>%s</url></repository>
-        </repositories>
-        <dependencies>
-          <dependency>
-            <groupId>dev.ordinal</groupId>
-            <artifactId>ordinal-client-shaded</artifactId>
-            <version>%s</version>
-          </dependency>
-        </dependencies>
-      </project>
-      """;
-
   private static final String PYTHON =
       """
       from ordinal.store import Client, Task
 
       with Client() as client, client.placer("node/") as placer:
           print(placer.place(Task("task/python", "", {"cpu": 2})).result())
-      """;
-
-  private static final String GO =
-      """
-      package main
-
-      import (
-        "context"
-        "fmt"
-        "log"
-
-        "%s"
-      )
-
-      func main() {
-        ctx := context.Background()
-        client, err := ordinal.New()
-        if err != nil {
-          log.Fatal(err)
-        }
-        defer client.Close()
-        placer, err := client.Placer(ctx, "node/")
-        if err != nil {
-          log.Fatal(err)
-        }
-        defer placer.Close()
-        task := ordinal.Task{Key: "task/go", Size: ordinal.Amounts{"cpu": 4}}
-        placed, err := placer.Place(ctx, task)
-        if err != nil {
-          log.Fatal(err)
-        }
-        fmt.Println("placed task/go on", placed.Machine)
-      }
       """;
 
   private Path folder;
@@ -179,9 +126,9 @@ class ReleaseFolderIT {
   @Test
   void theChartsAreComplete() throws Exception {
     String helm = "\"$KUBELET_TOOLS/bin/helm\" template a ";
-    String store = "ordinal-%s.tgz --set cluster=3f0c8a52-7b1e-4c6d-9a34-5e2f1d0b8c77";
+    String store = "ordinal-" + version + ".tgz --set cluster=3f0c8a52-7b1e-4c6d-9a34-5e2f1d0b8c77";
 
-    assertThat(shell(release, helm + store.formatted(version))).contains("kind: StatefulSet");
+    assertThat(shell(release, helm + store)).contains("kind: StatefulSet");
     assertThat(shell(release, helm + "ordinal-webhook-*.tgz"))
         .contains("kind: ValidatingWebhookConfiguration");
   }
@@ -229,14 +176,35 @@ class ReleaseFolderIT {
   private String placeInJava(String connect) throws Exception {
     Path project = Files.createDirectory(folder.resolve("java"));
     Files.writeString(project.resolve("Place.java"), JAVA);
-    Files.writeString(
-        project.resolve("pom.xml"), POM.formatted(release.resolve("maven").toUri(), version));
+    Files.writeString(project.resolve("pom.xml"), pom());
     try (LocalRepository repository = new LocalRepository(folder.resolve("repository"))) {
       repository.maven(project, "dependency:copy-dependencies");
     }
     return shell(
         project,
         connect + "$JAVA_HOME/bin/java -cp 'target/dependency/*' Place.java $ORDINAL_ADDRESSES");
+  }
+
+  private String pom() {
+    return """
+    <project>
+      <modelVersion>4.0.0</modelVersion>
+      <groupId>example</groupId>
+      <artifactId>place</artifactId>
+      <version>1</version>
+      <repositories>
+        <repository><id>ordinal</id><url>%s</url></repository>
+      </repositories>
+      <dependencies>
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-client-shaded</artifactId>
+          <version>%s</version>
+        </dependency>
+      </dependencies>
+    </project>
+    """
+        .formatted(release.resolve("maven").toUri(), version);
   }
 
   /** The interpreter has the wheel's dependencies already, so pip needs no registry. */
@@ -249,8 +217,9 @@ class ReleaseFolderIT {
         '%s' -m venv --system-site-packages --without-pip venv
         venv/bin/python -m pip install --no-index ../release/ordinal_client-*.whl
         venv/bin/python place.py
-        """;
-    return shell(project, connect + script.formatted(python));
+        """
+            .formatted(python);
+    return shell(project, connect + script);
   }
 
   /** The release is the only proxy. gRPC and protobuf come from the folder of Go's tools. */
@@ -258,17 +227,54 @@ class ReleaseFolderIT {
     Path project = Files.createDirectory(folder.resolve("go"));
     String module =
         shell(release, "find go -name '*.mod' -exec sed -n 's/^module //p' {} +").strip();
-    Files.writeString(project.resolve("main.go"), GO.formatted(module));
+    Files.writeString(project.resolve("main.go"), goProgram(module));
     String script =
         """
-        export PATH="$GO_TOOLS/bin:$PATH" GOTOOLCHAIN=local GOWORK=off GOFLAGS='-modcacherw -buildvcs=false'
+        export PATH="$GO_TOOLS/bin:$PATH" GOTOOLCHAIN=local GOWORK=off
+        export GOFLAGS='-modcacherw -buildvcs=false'
         export GOMODCACHE="$PWD/../modules" GOPROXY='%s' GOSUMDB=off
         go mod init place
         cat "$GO_TOOLS/replacements" >>go.mod
         go get %s
         go run .
-        """;
-    return shell(project, connect + script.formatted(release.resolve("go").toUri(), module));
+        """
+            .formatted(release.resolve("go").toUri(), module);
+    return shell(project, connect + script);
+  }
+
+  private static String goProgram(String module) {
+    return """
+    package main
+
+    import (
+      "context"
+      "fmt"
+      "log"
+
+      "%s"
+    )
+
+    func main() {
+      ctx := context.Background()
+      client, err := ordinal.New()
+      if err != nil {
+        log.Fatal(err)
+      }
+      defer client.Close()
+      placer, err := client.Placer(ctx, "node/")
+      if err != nil {
+        log.Fatal(err)
+      }
+      defer placer.Close()
+      task := ordinal.Task{Key: "task/go", Size: ordinal.Amounts{"cpu": 4}}
+      placed, err := placer.Place(ctx, task)
+      if err != nil {
+        log.Fatal(err)
+      }
+      fmt.Println("placed task/go on", placed.Machine)
+    }
+    """
+        .formatted(module);
   }
 
   /** The second build is in another folder, at another time, and with other settings. */
