@@ -15,7 +15,7 @@
   </licenses>
 
   <!--
-    The store, and `cluster`, which lists all other modules unless -Pstore is given.
+    The store, and `cluster`, which lists the cluster half and what needs it, unless -Pstore is given.
     Modules that become ready together start in this order: first those that most others wait for.
   -->
   <modules>
@@ -35,11 +35,19 @@
     <module>cluster</module>
     <module>store-local</module>
     <module>store-embedded</module>
+    <module>tools/console</module>
     <module>tools/backup</module>
     <module>tools/cli</module>
     <module>tools/kubernetes</module>
     <module>lab/testbed</module>
     <module>chaos-tests</module>
+    <module>lab/architecture</module>
+    <module>lab/ci</module>
+    <module>lab/bench</module>
+    <module>lab/bench-systems</module>
+    <module>lab/microbench</module>
+    <module>packaging/bom</module>
+    <module>lab/compatibility</module>
   </modules>
 
   <properties>
@@ -106,6 +114,10 @@
     <jacoco.version>0.8.16</jacoco.version>
     <checkstyle.version>12.3.1</checkstyle.version>
     <googlejavaformat.version>2.0.0</googlejavaformat.version>
+
+    <!-- The libraries that only `webhook` needs. The packages have them in a folder that no other program has on its class path. -->
+    <kubernetes.groups>io.fabric8,tools.jackson.dataformat</kubernetes.groups>
+    <kubernetes.artifacts>netty-tcnative-classes,netty-tcnative-boringssl-static</kubernetes.artifacts>
 
     <!-- The javac of lab/test-support leaves an AOT cache for those that follow. Without it they only start slower. -->
     <javac.cache>${maven.multiModuleProjectDirectory}/lab/test-support/target/javac.aot</javac.cache>
@@ -348,6 +360,11 @@
       <dependency>
         <groupId>dev.ordinal</groupId>
         <artifactId>ordinal-ecs-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordinal</groupId>
+        <artifactId>ordinal-store-console</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -837,6 +854,59 @@
         <plugin>
           <artifactId>maven-antrun-plugin</artifactId>
           <version>3.2.0</version>
+        </plugin>
+        <plugin>
+          <!-- Lists the libraries of a package. One whose POM names none of these licences fails the build: see packaging/README.md. -->
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>license-maven-plugin</artifactId>
+          <version>2.7.1</version>
+          <executions>
+            <execution>
+              <id>libraries</id>
+              <goals>
+                <goal>add-third-party</goal>
+              </goals>
+            </execution>
+          </executions>
+          <configuration>
+            <includedLicenses>Apache-2.0|Bouncy Castle Licence|BSD-2-Clause|BSD-3-Clause|EPL-2.0|MIT|MIT-0|Public Domain</includedLicenses>
+            <licenseMerges>
+              <merge>Apache-2.0|Apache 2|Apache 2.0|Apache License 2.0|Apache License, Version 2.0|The Apache License, Version 2.0</merge>
+              <merge>Apache-2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0</merge>
+              <merge>BSD-2-Clause|BSD 2-Clause License</merge>
+              <merge>BSD-3-Clause|BSD Licence 3|Go License|The BSD License</merge>
+              <merge>MIT|MIT License|MIT license|The MIT License</merge>
+            </licenseMerges>
+            <failOnMissing>true</failOnMissing>
+            <failOnBlacklist>true</failOnBlacklist>
+            <excludedGroups>dev.ordinal</excludedGroups>
+            <includedScopes>compile,runtime</includedScopes>
+            <acceptPomPackaging>true</acceptPomPackaging>
+            <force>true</force>
+            <fileTemplate>${maven.multiModuleProjectDirectory}/packaging/licenses/libraries.ftl</fileTemplate>
+            <outputDirectory>${project.build.directory}/licenses</outputDirectory>
+            <thirdPartyFilename>libraries.txt</thirdPartyFilename>
+          </configuration>
+        </plugin>
+        <plugin>
+          <!-- The SBOM of an archive, which only -Prelease makes. -->
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.3</version>
+          <executions>
+            <execution>
+              <id>sbom</id>
+              <goals>
+                <goal>makeBom</goal>
+              </goals>
+            </execution>
+          </executions>
+          <configuration>
+            <projectType>application</projectType>
+            <includeProvidedScope>false</includeProvidedScope>
+            <outputFormat>json</outputFormat>
+            <skipAttach>true</skipAttach>
+          </configuration>
         </plugin>
       </plugins>
     </pluginManagement>

@@ -38,6 +38,13 @@ record Surface(Map<String, String> facts) {
             .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1])));
   }
 
+  /** Returns the facts about what {@code scope} has. */
+  Surface within(Scope scope) {
+    Map<String, String> kept = new TreeMap<>(facts);
+    kept.keySet().removeIf(what -> !scope.hasFact(what));
+    return new Surface(kept);
+  }
+
   List<String> lines() {
     return facts.entrySet().stream().map(fact -> fact.getKey() + IS + fact.getValue()).toList();
   }
