@@ -32,7 +32,7 @@ public record JobHostRight(String cluster, String team) {
         .filter(job -> job.isOpen() && job.request().cluster().equals(cluster))
         .filter(job -> job.request().confinement().filter(each -> each.bars(team)).isPresent())
         .flatMap(job -> JobRows.withSlices(seen, job))
-        .filter(state -> state.parts().anyMatch(JobTask::isQueued))
+        .filter(state -> state.present() == 0 && state.parts().anyMatch(JobTask::isQueued))
         .map(JobState::job)
         .map(job -> job.withRequest(withHost(job.request())));
   }

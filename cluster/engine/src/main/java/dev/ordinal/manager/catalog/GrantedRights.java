@@ -1,8 +1,8 @@
 package dev.ordinal.manager.catalog;
 
+import com.google.common.collect.Multimaps;
 import dev.ordinal.client.AccessRule;
 import dev.ordinal.common.Internal;
-import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.access.Team;
 import java.nio.charset.StandardCharsets;
@@ -31,11 +31,7 @@ public final class GrantedRights {
         roles.add(role);
       }
     }
-    List<AccessRule.Grant> all =
-        rules.stream()
-            .filter(AccessRule.Grant.class::isInstance)
-            .map(AccessRule.Grant.class::cast)
-            .toList();
+    List<AccessRule.Grant> all = grants(rules);
     return of(identity, all.stream().filter(grant -> roles.contains(grant.role())).toList(), all);
   }
 
@@ -46,23 +42,29 @@ public final class GrantedRights {
         identity, prefixes(own, false), writable, Team.grantedBy(writable, prefixes(all, true)));
   }
 
-  /** Returns the teams of which every member may use the host. */
+  /**
+   * Returns the teams that may use the host as a whole, because each role that has the team also
+   * has that right. Who the members are does not matter, so removing one extends no right.
+   */
   public static List<Team> teamsThatUseHost(List<AccessRule> rules) {
-    List<Rights> everybody =
-        rules.stream()
-            .filter(AccessRule.Member.class::isInstance)
-            .map(rule -> ((AccessRule.Member) rule).identity())
-            .distinct()
-            .map(identity -> of(rules, identity))
-            .toList();
+    List<AccessRule.Grant> all = grants(rules);
     Map<Team, Boolean> isGranted = new LinkedHashMap<>();
-    for (Rights member : everybody) {
-      for (Team team : member.teams()) {
-        isGranted.merge(
-            team, member.has(ClusterRight.USE_HOST, team.cluster()), Boolean::logicalAnd);
-      }
-    }
+    Multimaps.index(all, AccessRule.Grant::role)
+        .asMap()
+        .forEach((role, own) -> {
+          Rights rights = of(role, List.copyOf(own), all);
+          for (Team team : rights.teams()) {
+            isGranted.merge(team, rights.in(team.cluster()).usesHost(), Boolean::logicalAnd);
+          }
+        });
     return isGranted.keySet().stream().filter(isGranted::get).toList();
+  }
+
+  private static List<AccessRule.Grant> grants(List<AccessRule> rules) {
+    return rules.stream()
+        .filter(AccessRule.Grant.class::isInstance)
+        .map(AccessRule.Grant.class::cast)
+        .toList();
   }
 
   private static List<String> prefixes(List<AccessRule.Grant> grants, boolean toWrite) {

@@ -12,26 +12,32 @@ import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.ResourceName;
-import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Tag;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Lets a team's work use instances that run plain processes, once the team has the right to use the
- * host. Work does not record its author, so every member must have that right.
+ * Lets a team's work use instances that cannot enforce its limits, once the team has the right to
+ * use the host. Work does not record its author, so the whole team must have that right. Work that
+ * has a task already stays as it is.
  */
 public record HostGrants(ClusterStore store, Supplier<List<AccessRule>> rules) implements Runnable {
+  private static final Logger LOG = LoggerFactory.getLogger(HostGrants.class);
+
   @Override
   public void run() {
     Catalog seen = store.latest();
     for (Team team : GrantedRights.teamsThatUseHost(rules.get())) {
       if (seen.instanceStates(team.cluster()).stream()
-          .anyMatch(each -> !Capabilities.runsContainers(each.instance()))) {
+          .anyMatch(each ->
+              !each.instance().has(Capabilities.TASK_LIMITS)
+                  || !Capabilities.runsContainers(each.instance()))) {
         JobHostRight right = new JobHostRight(team.cluster(), team.share());
-        change(right.lackedBy(seen), right::extendTo);
+        change(team, "jobs", right.lackedBy(seen), right::extendTo);
         extendToServices(seen, team);
         extendToWaitingTasks(seen, team);
       }
@@ -40,8 +46,11 @@ public record HostGrants(ClusterStore store, Supplier<List<AccessRule>> rules) i
 
   private void extendToServices(Catalog seen, Team team) {
     change(
+        team,
+        "services",
         seen.services(team.cluster())
-            .filter(Service::isActive)
+            .filter(each -> each.isActive() && (each.isDaemon() || each.desiredCount() > 0))
+            .filter(each -> seen.liveTaskCount(team.cluster(), each.group()) == 0)
             .filter(each -> extended(ServiceRecords.tags(seen, each), team).isPresent())
             .map(each -> ResourceName.ofService(team.cluster(), each.serviceName()))
             .toList(),
@@ -51,6 +60,8 @@ public record HostGrants(ClusterStore store, Supplier<List<AccessRule>> rules) i
 
   private void extendToWaitingTasks(Catalog seen, Team team) {
     change(
+        team,
+        "tasks",
         UnplacedRows.waiting(seen, team.cluster()).stream()
             .filter(each -> extended(each.tags(), team).isPresent())
             .map(each -> each.task().id())
@@ -68,10 +79,13 @@ public record HostGrants(ClusterStore store, Supplier<List<AccessRule>> rules) i
         .map(each -> each.withHost().addTo(tags));
   }
 
-  private <T> void change(List<T> items, BiConsumer<Draft, T> change) {
+  private <T> void change(Team team, String kind, List<T> items, BiConsumer<Draft, T> change) {
     for (int done = 0; done < items.size(); ) {
       List<T> rest = items.subList(done, items.size());
       done += store.change(draft -> draft.changeSome(rest, change));
+    }
+    if (!items.isEmpty()) {
+      LOG.info("{} waiting {} of the team {} may now use the host", items.size(), kind, team);
     }
   }
 }

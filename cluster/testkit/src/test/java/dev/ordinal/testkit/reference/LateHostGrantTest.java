@@ -6,6 +6,8 @@ import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.Key;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.model.Capabilities;
+import dev.ordinal.manager.model.Confinement;
+import dev.ordinal.manager.model.ResourceName;
 import dev.ordinal.manager.timers.HostGrants;
 import dev.ordinal.testkit.InstanceSpec;
 import dev.ordinal.testkit.SimulatedCluster;
@@ -15,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -46,16 +49,30 @@ class LateHostGrantTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"job", "large job", "task", "service"})
-  void workStartsOnceEveryMemberOfItsTeamHasTheRight(String kind) {
+  void workStartsOnceItsWholeTeamHasTheRight(String kind) {
     submit("red", kind);
     submit("blue", kind);
     assertThat(sharesThatRun()).isEmpty();
 
     grant("trusted", USE_HOST, "ann");
     assertThat(sharesThatRun()).as("the work may be that of bob").isEmpty();
+    rules.remove(new AccessRule.Member("red", "bob"));
+    assertThat(sharesThatRun()).as("also after bob has left").isEmpty();
 
     grant("red", USE_HOST);
     assertThat(sharesThatRun()).containsExactly("red");
+  }
+
+  @Test
+  void aServiceThatRunsKeepsItsLimits() {
+    cluster.addInstance(InstanceSpec.of(2_048, 4_096));
+    submit("red", "service");
+    assertThat(sharesThatRun()).containsExactly("red");
+
+    grant("red", USE_HOST);
+    assertThat(sharesThatRun()).containsExactly("red");
+    assertThat(Confinement.in(cluster.catalog().tags(ResourceName.ofService("default", "red"))))
+        .hasValueSatisfying(terms -> assertThat(terms.usesHost()).isFalse());
   }
 
   private void grant(String role, String prefix, String... members) {
