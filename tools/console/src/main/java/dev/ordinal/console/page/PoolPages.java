@@ -70,12 +70,11 @@ record PoolPages(Sources sources, LivePools live) {
 
   /** The present comes from the watch, and the past from the store. Names are no capacity. */
   PoolMap map(PageRequest request) {
-    List<KeyRange> ranges = readable(request, request.key("prefix"));
+    Optional<Key> prefix = request.key("prefix");
     Stream<Map.Entry<Key, Pool>> pools =
         request.at().isEmpty()
-            ? live.latest().entrySet().stream()
-                .filter(pool -> ranges.stream().anyMatch(range -> range.contains(pool.getKey())))
-            : stored(sources.snapshot(request.at()), ranges).stream();
+            ? live.latest(readablePrefixes(request, prefix)).entrySet().stream()
+            : stored(sources.snapshot(request.at()), readable(request, prefix)).stream();
     return PoolMap.of(
         pools.filter(pool -> !pool.getValue().isName()).limit(PoolMap.POOLS_MAX + 1).toList(),
         request.text("resource"));
@@ -93,8 +92,11 @@ record PoolPages(Sources sources, LivePools live) {
               Denied.Reason.INVALID,
               "The map of an earlier moment reads at most %d MiB. Type the prefix of your pools."
                   .formatted(MAPPED_BYTES_MAX >> 20));
-        } else if (row.isPool()) {
+        } else if (row.isPool() && !row.pool().isName()) {
           pools.add(Map.entry(row.key(), row.pool()));
+        }
+        if (pools.size() > PoolMap.POOLS_MAX) {
+          return pools;
         }
       }
     }
@@ -118,20 +120,27 @@ record PoolPages(Sources sources, LivePools live) {
 
   /** What the viewer may read from the page's first key on, as ascending, disjoint ranges. */
   private static List<KeyRange> readable(PageRequest request, Optional<Key> prefix) {
-    List<KeyRange> ranges = new ArrayList<>();
-    for (Key part : request.viewer().partsOf(Right.READ, prefix)) {
-      if (ranges.isEmpty() || !ranges.getLast().contains(part)) {
-        ranges.add(KeyRange.prefix(part));
-      }
-    }
-    if (ranges.isEmpty()) {
-      ranges.add(KeyRange.all());
-    }
+    List<Key> prefixes = readablePrefixes(request, prefix);
+    List<KeyRange> ranges =
+        prefixes.isEmpty()
+            ? List.of(KeyRange.all())
+            : prefixes.stream().map(KeyRange::prefix).toList();
     Key first = request.key("first").orElse(ranges.getFirst().start());
     return ranges.stream()
         .map(range -> range.contains(first) ? new KeyRange(first, range.end()) : range)
         .filter(range -> range.start().compareTo(first) >= 0)
         .toList();
+  }
+
+  /** Ascending and disjoint; empty if the viewer asks for all keys, and may read them. */
+  private static List<Key> readablePrefixes(PageRequest request, Optional<Key> prefix) {
+    List<Key> prefixes = new ArrayList<>();
+    for (Key part : request.viewer().partsOf(Right.READ, prefix)) {
+      if (prefixes.isEmpty() || !KeyRange.prefix(prefixes.getLast()).contains(part)) {
+        prefixes.add(part);
+      }
+    }
+    return prefixes;
   }
 
   private static <T> Page<T> page(

@@ -1,5 +1,8 @@
 package dev.ordinal.console.source;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.RemovalCause;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalException;
@@ -14,33 +17,43 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One watch of all pools. It begins with the first map, and ends when nobody looks any more. */
+/** A watch for each selection of pools that a map shows. It ends soon after its last map. */
 public final class LivePools {
   private static final Duration DELAY = Duration.ofMillis(250);
   private static final Duration WAIT = Duration.ofSeconds(10);
 
+  private static final Duration IDLE_MAX = Duration.ofSeconds(30);
+  private static final int WATCHES_MAX = 8;
+
   private final Sources sources;
-  private @Nullable PoolWatch watch;
+  private final Cache<List<Key>, PoolWatch> watches =
+      Caffeine.newBuilder()
+          .maximumSize(WATCHES_MAX)
+          .expireAfterAccess(IDLE_MAX)
+          .executor(Runnable::run)
+          .removalListener(LivePools::close)
+          .build();
 
   public LivePools(Sources sources) {
     this.sources = sources;
-    sources.repeat(this::dropIfAbandoned, _ -> Sources.TICK);
-    sources.onClose(this::drop);
+    sources.repeat(watches::cleanUp, _ -> Sources.TICK);
+    sources.onClose(watches::invalidateAll);
   }
 
   /**
-   * The pools, at least as new as the last sample of the replicas.
+   * The pools under these prefixes, or all, at least as new as the last sample of the replicas.
    *
    * @throws Denied if they do not arrive in time
    * @throws OrdinalException if the store refuses the watch
    */
-  public Map<Key, Pool> latest() {
+  public Map<Key, Pool> latest(List<Key> prefixes) {
     StoreSample sample = sources.monitor().last();
     if (!sample.isAnswered()) {
       throw new Denied(Denied.Reason.UNAVAILABLE, "No replica answers.");
     }
     try {
-      return watch()
+      return watches
+          .get(prefixes, _ -> sources.client().watchPools(prefixes, DELAY))
           .awaitOrder(OrderId.of(sample.order()))
           .orTimeout(WAIT.toMillis(), TimeUnit.MILLISECONDS)
           .join()
@@ -53,23 +66,10 @@ public final class LivePools {
     }
   }
 
-  private synchronized PoolWatch watch() {
-    if (watch == null) {
-      watch = sources.client().watchPools(List.of(), DELAY);
-    }
-    return watch;
-  }
-
-  private void dropIfAbandoned() {
-    if (sources.isAbandoned()) {
-      drop();
-    }
-  }
-
-  private synchronized void drop() {
+  private static void close(
+      @Nullable List<Key> prefixes, @Nullable PoolWatch watch, RemovalCause cause) {
     if (watch != null) {
       watch.close();
-      watch = null;
     }
   }
 }
