@@ -99,7 +99,7 @@ final class Transcript implements Observer {
   private static @Nullable String words(LogChange change) {
     return switch (change) {
       case LogChange.Append(LoggedEntry logged) -> words(logged);
-      case LogChange.TruncateFrom(long slot) -> "the removal of its tail from " + slot;
+      case LogChange.TruncateFrom(long slot) -> "truncation at slot " + slot;
       case LogChange.SetBallots(var promised, var accepted) ->
           (promised.equals(accepted) ? "accepted " : "promised ") + promised;
       case LogChange.SetRange(var range) -> "configuration " + range.configuration().number();

@@ -151,6 +151,13 @@ class TranscriptsTest {
         because no lower ballot of the new configuration can exist.\
         """);
     story.reconfigure(1, 2, List.of(2, 3, 4));
+    story.pass(7);
+    story.explain(
+        """
+        Node 1 tells everybody that the old configuration has ended (Closed). It also answers the
+        late acknowledgement of node 3 in that way. Node 4 cannot use the first Sync of node 2,
+        because it lacks the stop-sign. It fetches that, and then gets the Sync again.\
+        """);
     story.passUntil(() -> story.view(4).applied() == 3);
     story.pass(ROUND_MILLIS);
     story.explain("Node 1 is switched off, and node 3 loses power. Node 4 completes the quorum.");
