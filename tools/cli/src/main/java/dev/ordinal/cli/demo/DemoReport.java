@@ -122,7 +122,7 @@ record DemoReport(
   /** What each scheduler and each replica did. */
   String details() {
     Table schedulerTable =
-        new Table("SCHEDULER", "PLACED", "WAITING", "ATTEMPTS", "CONFLICTS", "P50 MS", "P99 MS");
+        new Table("SCHEDULER", "PLACED", "WAITING", "ATTEMPTS", "REFUSED", "P50 MS", "P99 MS");
     for (Scheduler one : schedulers) {
       schedulerTable.row(
           one.name,
@@ -153,7 +153,7 @@ record DemoReport(
         .limit(3)
         .forEach(example -> lines.add("waits  " + example));
     conflictsByKind.forEach(
-        (kind, count) -> lines.add("conflicts  %,d of kind %s".formatted(count, kind)));
+        (kind, count) -> lines.add("refused  %,d of kind %s".formatted(count, kind)));
     lines.add("changes of the leader  " + leaderChanges);
     lines.add("digest at order ID %,d:".formatted(lastOrderId));
     digests.forEach((address, digest) ->

@@ -65,7 +65,7 @@ final class LiveLine implements AutoCloseable {
     long commits = progress.commits();
     double seconds = Math.max(1e-3, (now - shownNanos) / 1e9);
     String line =
-        "placed %,d of %,d  conflicts %,d  leader %s  %,.0f commits/s"
+        "placed %,d of %,d  refused %,d  leader %s  %,.0f commits/s"
             .formatted(
                 progress.placed(),
                 tasks,
