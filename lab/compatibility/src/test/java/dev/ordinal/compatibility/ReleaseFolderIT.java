@@ -77,6 +77,13 @@ class ReleaseFolderIT {
   }
 
   @Test
+  void itsReadmeNamesItsFiles() throws Exception {
+    assertThat(shell(release, "grep -oE '[^ ]+[.]tar[.]gz' README.txt | xargs ls").lines())
+        .hasSize(2);
+    assertThat(release.resolve("README.txt")).content().doesNotContain("@");
+  }
+
+  @Test
   void everyFileHasItsChecksum() throws Exception {
     assertThat(shell(release, "sha256sum --check SHA256SUMS").lines())
         .containsExactlyInAnyOrderElementsOf(
@@ -125,8 +132,9 @@ class ReleaseFolderIT {
 
   @Test
   void theChartsAreComplete() throws Exception {
-    String helm = "\"$KUBELET_TOOLS/bin/helm\" template a ";
-    String store = "ordinal-" + version + ".tgz --set cluster=3f0c8a52-7b1e-4c6d-9a34-5e2f1d0b8c77";
+    String helm = "\"$KUBELET_TOOLS/bin/helm\" template a -n ordinal ";
+    String store =
+        "ordinal-" + version + ".tgz --set start=new,cluster=3f0c8a52-7b1e-4c6d-9a34-5e2f1d0b8c77";
 
     assertThat(shell(release, helm + store)).contains("kind: StatefulSet");
     assertThat(shell(release, helm + "ordinal-webhook-*.tgz"))

@@ -28,6 +28,7 @@ class ReleaseRefusalsIT {
             "pom.xml",
             "packaging/scripts",
             "packaging/release/charts",
+            "base/terminal/src/main/java/dev/ordinal/terminal/Verb.java",
             WHEEL);
     release = folder.resolve("release");
   }
