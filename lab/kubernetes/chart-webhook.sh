@@ -328,9 +328,10 @@ check_certificates() {
   cmp trusted.crt two.crt
   serves
   step "only reporting, and only for shared nodes"
-  quietly kubectl label node node1 example.com/shared=true
   chart upgrade ordinal-webhook --reuse-values --set reportOnly=true,checkResizes=false \
     --set-string 'sharedNodes.example\.com/shared=true' --wait --timeout 5m
+  eventually says 'no node has the labels' k logs -l app=ordinal-webhook --tail 500
+  quietly kubectl label node node1 example.com/shared=true
   eventually reports
   quietly trial node1 1000
 }

@@ -122,10 +122,15 @@ tests:
       - {series: 'ordinal_webhook_reviews_seconds_count{job="good",result="refused"}', values: 0+9x30}
       - {series: 'ordinal_webhook_certificate_remaining_seconds{job="bad"}', values: 1200000+0x30}
       - {series: 'ordinal_webhook_certificate_remaining_seconds{job="good"}', values: 1300000+0x30}
+      - {series: 'ordinal_webhook_shared_nodes{job="good",instance="b"}', values: 3+0x30}
+      - {series: 'ordinal_webhook_shared_nodes{job="bad",instance="a"}', values: 0+0x30}
+      - {series: 'ordinal_webhook_shared_nodes{job="mistyped",instance="a"}', values: 0+0x30}
+      - {series: 'ordinal_webhook_ready{job="mistyped",instance="a"}', values: 1+0x30}
       - {series: 'up{job="ordinal-webhook",instance="a"}', values: 0+0x30}
     promql_expr_test:
       - expr: count by (job) (ALERTS{alertstate="firing",alertname=~"OrdinalWebhook.*"})
         eval_time: 30m
         exp_samples:
           - {labels: '{job="bad"}', value: 4}
+          - {labels: '{job="mistyped"}', value: 1}
           - {labels: '{job="ordinal-webhook"}', value: 2}

@@ -16,6 +16,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} admits no pods. Its /ready says why."
           manual: kubernetes.md#failures
+      - alert: OrdinalWebhookChecksNoNode
+        expr: max by (job) (ordinal_webhook_shared_nodes and ordinal_webhook_ready == 1) == 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The webhook's selector matches no node, so it checks no pod."
+          manual: kubernetes.md#limit-what-it-checks
       - alert: OrdinalWebhookReviewsFail
         expr: sum by (job) (rate(ordinal_webhook_reviews_seconds_count{result="failed"}[5m])) > 0
         for: 10m

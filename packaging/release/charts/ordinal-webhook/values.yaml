@@ -1,5 +1,5 @@
-# The image that you have built. Your nodes must be able to pull it.
-image: ordinal
+# The image that you have built. It is required, and your nodes must be able to pull it.
+image: ""
 imagePullPolicy: IfNotPresent
 imagePullSecrets: []
 
@@ -11,9 +11,9 @@ reportOnly: false
 sharedNodes: {}
 # With `false`, the webhook is not asked when a pod grows in place, so a resize can race with a binding.
 checkResizes: true
-# Their pods are never checked, nor are those of the release's namespace. With `Fail`, add all that the webhook needs in order to start,
-# such as that of your network plugin.
-exemptNamespaces: [kube-system]
+# Their pods are never checked, nor are those of kube-system and the release's namespace. With `Fail`, list all that the webhook needs in
+# order to start, such as that of your network plugin.
+exemptNamespaces: []
 # How long an admitted request keeps its capacity if it does not take effect. A new store also waits this long.
 hold: 40s
 

@@ -1,5 +1,5 @@
-# The image that you have built. Your nodes must be able to pull it.
-image: ordinal
+# The image that you have built. It is required, and your nodes must be able to pull it.
+image: ""
 imagePullPolicy: IfNotPresent
 imagePullSecrets: []
 

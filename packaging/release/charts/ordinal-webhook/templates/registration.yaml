@@ -32,7 +32,7 @@ webhooks:
     # pods cannot exempt them.
     namespaceSelector:
       matchExpressions:
-        - {key: kubernetes.io/metadata.name, operator: NotIn, values: {{ prepend .Values.exemptNamespaces .Release.Namespace | uniq | toJson }}}
+        - {key: kubernetes.io/metadata.name, operator: NotIn, values: {{ concat (list .Release.Namespace "kube-system") .Values.exemptNamespaces | uniq | toJson }}}
     matchConditions:
       # Pods without a node, and static pods, can be created while the webhook is down.
       - name: takes-capacity

@@ -77,7 +77,7 @@ spec:
             matchLabels: {app: {{ $name }}}
       containers:
         - name: webhook
-          image: {{ .Values.image }}
+          image: {{ required "image is missing: set it to the image that you have built, or add --reuse-values to an upgrade" .Values.image }}
           imagePullPolicy: {{ .Values.imagePullPolicy }}
           args:
             {{- if $certificate.mounted.file }}

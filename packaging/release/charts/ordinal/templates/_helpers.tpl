@@ -38,7 +38,7 @@ securityContext:
 {{- end }}
 
 {{- define "ordinal.container" -}}
-image: {{ .Values.image }}
+image: {{ required "image is missing: set it to the image that you have built, or add --reuse-values to an upgrade" .Values.image }}
 imagePullPolicy: {{ .Values.imagePullPolicy }}
 securityContext:
   allowPrivilegeEscalation: false

@@ -29,6 +29,10 @@ class ChartValuesIT {
     return Program.run(code, helm);
   }
 
+  private static String template(int code, String words) throws Exception {
+    return helm(code, "template r --set image=i " + words);
+  }
+
   @Test
   void theReleasedManifestsAreThoseOfTheCharts() throws Exception {
     assertThat(LabScript.run("packaging/release/kubernetes/generate", "--check")).isEmpty();
@@ -44,27 +48,29 @@ class ChartValuesIT {
 
   @Test
   void theWebhookLetsPodsPassByDefaultAndNeedsNoVolume() throws Exception {
-    assertThat(helm(0, "template w ordinal-webhook -n o"))
+    assertThat(template(0, "ordinal-webhook -n o"))
         .contains("failurePolicy: Ignore", "replicas: 3", "pods/resize")
         .doesNotContain("volumes:");
-    assertThat(helm(0, "template w ordinal-webhook -n o --set checkResizes=false"))
+    assertThat(template(0, "ordinal-webhook -n o --set exemptNamespaces={calico}"))
+        .contains("[\"o\",\"kube-system\",\"calico\"]");
+    assertThat(template(0, "ordinal-webhook -n o --set checkResizes=false"))
         .doesNotContain("pods/resize");
-    assertThat(helm(0, "template w ordinal-webhook -n o --set monitoring.enabled=true"))
+    assertThat(template(0, "ordinal-webhook -n o --set monitoring.enabled=true"))
         .contains("kind: PodMonitor", "alert: OrdinalWebhookIsDown", "absent(up")
         .doesNotContain("alert: OrdinalReplicaDown");
   }
 
   @Test
   void theWebhookNeedsANamespaceOfItsOwn() throws Exception {
-    assertThat(helm(1, "template w ordinal-webhook")).contains("add --namespace ordinal");
+    assertThat(template(1, "ordinal-webhook")).contains("add --namespace ordinal");
   }
 
   @Test
   void textStaysText() throws Exception {
-    assertThat(helm(0, "template w ordinal-webhook -n 123"))
+    assertThat(template(0, "ordinal-webhook -n 123"))
         .contains("namespace: \"123\"")
         .doesNotContain("namespace: 123");
-    assertThat(helm(0, "template s ordinal --set options=a;b," + CLUSTER).lines())
+    assertThat(template(0, "ordinal --set options=a;b," + CLUSTER).lines())
         .filteredOn(line -> line.contains("a;b"))
         .singleElement(STRING)
         .endsWith("value: \"a;b\"}");
@@ -81,6 +87,8 @@ class ChartValuesIT {
         "ordinal|" + CLUSTER + ",start=restore|needs restore",
         "ordinal|" + CLUSTER + ",start=restore,restore=x|needs backup.destination",
         "ordinal|" + CLUSTER + ",restore=x|has no effect",
+        "ordinal|" + CLUSTER + ",image=|image is missing",
+        "ordinal-webhook|image=|image is missing",
         "ordinal-webhook|failurPolicy=Fail|failurPolicy",
         "ordinal-webhook|failurePolicy=Fail,reportOnly=true|set failurePolicy to Ignore",
         "ordinal-webhook|store.copies=5|set store.addresses too",
@@ -90,6 +98,6 @@ class ChartValuesIT {
         "ordinal-webhook|certificate.mounted.file=x|needs its file and its caBundle"
       })
   void valuesThatCannotWorkAreRefused(String chart, String values, String advice) throws Exception {
-    assertThat(helm(1, "template r %s -n o --set %s".formatted(chart, values))).contains(advice);
+    assertThat(template(1, "%s -n o --set %s".formatted(chart, values))).contains(advice);
   }
 }

@@ -132,7 +132,7 @@ class ReleaseFolderIT {
 
   @Test
   void theChartsAreComplete() throws Exception {
-    String helm = "\"$KUBELET_TOOLS/bin/helm\" template a -n ordinal ";
+    String helm = "\"$KUBELET_TOOLS/bin/helm\" template a -n ordinal --set image=i ";
     String store =
         "ordinal-" + version + ".tgz --set start=new,cluster=3f0c8a52-7b1e-4c6d-9a34-5e2f1d0b8c77";
 

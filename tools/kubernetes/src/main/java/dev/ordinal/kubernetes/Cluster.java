@@ -58,6 +58,7 @@ final class Cluster implements AutoCloseable {
 
   private volatile long answeredNanos = System.nanoTime() - SILENCE_MAX.toNanos();
   private boolean hasStarted;
+  private boolean isSelectorUnused;
   private String claimsRefusal = "";
 
   private interface Task {
@@ -97,7 +98,17 @@ final class Cluster implements AutoCloseable {
       long began = System.nanoTime();
       Observation _ = get(HEARTBEAT);
       answeredNanos = began;
+      warnOfUnusedSelector();
     });
+  }
+
+  /** It is no reason to be unready, because an autoscaler may have removed all shared nodes. */
+  private void warnOfUnusedSelector() {
+    boolean isUnused = !selector.isEmpty() && problem().isEmpty() && sharedNodes() == 0;
+    if (isUnused && !isSelectorUnused) {
+      LOG.warn("no node has the labels {}, so no pod is checked", selector);
+    }
+    isSelectorUnused = isUnused;
   }
 
   private void add(Reflector<?> reflector, Consumer<Subject> changed) {

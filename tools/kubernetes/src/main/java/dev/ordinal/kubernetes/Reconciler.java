@@ -122,7 +122,10 @@ final class Reconciler implements AutoCloseable {
         sweep();
       }
     } catch (RuntimeException e) {
-      countFailure.run();
+      // While it starts, it has nothing to correct yet.
+      if (hasComparedAll) {
+        countFailure.run();
+      }
       report(Complaint.words(e));
     }
   }
