@@ -11,6 +11,7 @@ import dev.ordinal.kubernetes.plan.Ledger;
 import dev.ordinal.kubernetes.plan.Observation;
 import dev.ordinal.kubernetes.plan.Observation.ClaimState;
 import dev.ordinal.kubernetes.plan.Observation.NodeState;
+import dev.ordinal.kubernetes.plan.Residents;
 import dev.ordinal.kubernetes.plan.Standing;
 import dev.ordinal.kubernetes.plan.Subject;
 import dev.ordinal.kubernetes.plan.Subject.DeviceName;
@@ -87,7 +88,7 @@ record Admitter(Cluster cluster, Store store, Reconciler reconciler, Readiness r
     return Duration.ofNanos(System.nanoTime() - nanos);
   }
 
-  /** Empty if the store had to be corrected, or has changed meanwhile. */
+  /** Empty if that depends on charges which had to be corrected, or have changed meanwhile. */
   private Optional<Verdict> survey(Charge claim, Standing standing) {
     List<Subject> subjects = new ArrayList<>(List.of(claim.pod()));
     if (claim.hasNode()) {
@@ -100,9 +101,14 @@ record Admitter(Cluster cluster, Store store, Reconciler reconciler, Readiness r
     Map<Subject, Observation> seen =
         claim.hasNode() ? cluster.readPodsOn(claim.node()) : new LinkedHashMap<>();
     subjects.forEach(subject -> seen.computeIfAbsent(subject, cluster::read));
-    return reconciler.correctAll(correction, seen.values())
-        ? Optional.empty()
-        : new Survey(correction.ledger(), seen, claim, standing).verdict();
+    Optional<Verdict> verdict =
+        reconciler.correctAll(correction, seen.values())
+            ? Optional.empty()
+            : new Survey(correction.ledger(), seen, claim, standing).verdict();
+    return verdict.or(() ->
+        new Residents(seen)
+            .objection(claim, standing)
+            .map(reason -> new Verdict.Blocked(reason, Duration.ZERO, Optional.empty())));
   }
 
   /** {@code wanted} has the version of the claim that it replaces. */

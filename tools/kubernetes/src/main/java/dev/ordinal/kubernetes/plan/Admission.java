@@ -103,7 +103,7 @@ public final class Admission {
     return Optional.empty();
   }
 
-  private static String lacks(Charge charge, String resource, long left) {
+  static String lacks(Charge charge, String resource, long left) {
     return "node %s has insufficient %s: the pod requests %s, and other pods leave %s"
         .formatted(
             charge.node(),

@@ -107,6 +107,25 @@ class SurveyTest extends LedgerFixture {
   }
 
   @Test
+  void boundPodsAloneRefuseAPodWhileTheLedgerKeepsChanging() {
+    PodState unrecorded = pod("a", "n", 3, 0);
+    seen.put(unrecorded.subject(), unrecorded);
+    PodState large = exists(pod("b", "", 2, 0));
+    PodState small = exists(pod("c", "", 1, 0));
+    PodState created = pod("d", "n", 2, 0);
+    PodState critical = pod("e", "n", 2, CRITICAL);
+    Residents residents = new Residents(seen);
+
+    assertThat(residents.objection(Charge.on("n", large), large.standing()))
+        .hasValue("node n has insufficient cpu: the pod requests 2, and other pods leave 1");
+    assertThat(residents.objection(Charge.creating(created), created.standing())).isPresent();
+    assertThat(residents.objection(Charge.on("n", small), small.standing())).isEmpty();
+    assertThat(residents.objection(Charge.creating(critical), critical.standing())).isEmpty();
+    assertThat(residents.objection(Charge.resizing(unrecorded, cpus(4)), unrecorded.standing()))
+        .isEmpty();
+  }
+
+  @Test
   void aBindingUnderWayKeepsItsCapacity() {
     assertThat(commits(bind(pod("a", "", 3, 0)))).isTrue();
     giveUpOnDoubtfulCharges();
