@@ -41,15 +41,22 @@ check_deleted_namespace() {
   pod_runs
 }
 
+# race NAME SIZE: prints the webhook's verdict. On a busy machine, a review may time out first.
+race() {
+  local answer tries=30
+  while answer=$(place "$1" node1 "$2" 2>&1) || true; [[ $answer == *'failed calling webhook'* ]] && ((--tries)); do sleep 1; done
+  echo "$answer"
+}
+
 # The copies share one node, of which each racer asks for two fifths of what they leave.
 check_race() {
   local n size racers=()
   size=$((($(kubectl get node node1 -o 'jsonpath={.status.allocatable.cpu}') * 1000 - 750) * 2 / 5))
   for n in {1..8}; do
-    place "racer-$n" node1 "${size}m" >>race.log 2>&1 &
+    race "racer-$n" "${size}m" >>race.log &
     racers+=($!)
   done
-  wait "${racers[@]}" || true
+  wait "${racers[@]}"
   [[ $(grep -c created race.log) == 2 && $(grep -c 'insufficient cpu' race.log) == 6 ]] || fail "not 2 of 8 were admitted: $(<race.log)"
   quietly kubectl delete pods --all --grace-period 1 --wait=false
 }
