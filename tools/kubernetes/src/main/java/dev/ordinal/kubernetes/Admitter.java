@@ -41,7 +41,7 @@ record Admitter(Cluster cluster, Store store, Reconciler reconciler, Readiness r
     Ledger ledger = readiness.require(store.cached());
     if (!isDryRun
         && !new Waiters(ledger, claim.node()).precede(claim)
-        && cluster.cachedNominees(claim.node(), standing.priority()).isEmpty()) {
+        && cluster.cachedNominees(claim, standing).isEmpty()) {
       Charge checked =
           cluster.cached(new NodeName(claim.node())) instanceof NodeState node
               ? claim.checkedBy(node)
@@ -95,7 +95,7 @@ record Admitter(Cluster cluster, Store store, Reconciler reconciler, Readiness r
       NodeName node = new NodeName(claim.node());
       subjects.add(node);
       subjects.addAll(store.holders(store.cached().poolKey(node.name())));
-      subjects.addAll(cluster.cachedNominees(node.name(), standing.priority()));
+      subjects.addAll(cluster.cachedNominees(claim, standing));
     }
     Correction correction = reconciler.correction(readiness.require(store.current()), Survey.DOUBT);
     Map<Subject, Observation> seen =

@@ -1,11 +1,13 @@
 package dev.ordinal.kubernetes;
 
 import com.google.common.base.Throwables;
+import dev.ordinal.kubernetes.plan.Charge;
 import dev.ordinal.kubernetes.plan.Observation;
 import dev.ordinal.kubernetes.plan.Observation.ClaimState;
 import dev.ordinal.kubernetes.plan.Observation.Missing;
 import dev.ordinal.kubernetes.plan.Observation.NodeState;
 import dev.ordinal.kubernetes.plan.Observation.PodState;
+import dev.ordinal.kubernetes.plan.Standing;
 import dev.ordinal.kubernetes.plan.Subject;
 import dev.ordinal.kubernetes.plan.Subject.ClaimName;
 import dev.ordinal.kubernetes.plan.Subject.DeviceName;
@@ -223,10 +225,10 @@ final class Cluster implements AutoCloseable {
     return new Missing(subject);
   }
 
-  /** The pods that, by the cache, keep {@code node} against a pod of this priority. */
-  List<PodName> cachedNominees(String node, int priority) {
+  /** The pods that, by the cache, keep their nominated node against {@code claim}. */
+  List<PodName> cachedNominees(Charge claim, Standing standing) {
     return nominees.values().stream()
-        .filter(pod -> pod.keeps(node, priority))
+        .filter(pod -> pod.keeps(claim, standing))
         .map(PodState::subject)
         .toList();
   }

@@ -102,9 +102,16 @@ public sealed interface Observation {
       return isActive && !isBound() && !standing.isTerminating() && !standing.nominated().isEmpty();
     }
 
-    /** Whether it keeps {@code wanted} against a pod of this priority. */
-    public boolean keeps(String wanted, int priority) {
-      return isNominee() && standing.nominated().equals(wanted) && standing.priority() > priority;
+    /**
+     * Whether it keeps its nominated node against the {@code claim} of {@code another} pod. A
+     * scheduler allows for its own nominations when it binds. Only it knows whether one still
+     * holds: the nominee may be waiting for a volume on another node.
+     */
+    public boolean keeps(Charge claim, Standing another) {
+      return isNominee()
+          && standing.nominated().equals(claim.node())
+          && standing.priority() > another.priority()
+          && !(claim.isBinding() && standing.scheduler().equals(another.scheduler()));
     }
   }
 

@@ -8,6 +8,7 @@ import java.util.Objects;
 /**
  * What counts only when a pod competes with others for a node.
  *
+ * @param scheduler the name of its scheduler
  * @param nominated the node on which its scheduler is freeing capacity for it, or empty
  * @param wasRejected whether its scheduler has reported a failed attempt
  * @param granted its request without a resize that the kubelet has yet to grant
@@ -15,6 +16,7 @@ import java.util.Objects;
  */
 public record Standing(
     int priority,
+    String scheduler,
     String nominated,
     boolean wasRejected,
     boolean isTerminating,
@@ -27,6 +29,7 @@ public record Standing(
     PodStatus status = Resources.status(pod);
     return new Standing(
         Objects.requireNonNullElse(pod.getSpec().getPriority(), 0),
+        Objects.requireNonNullElse(pod.getSpec().getSchedulerName(), ""),
         Objects.requireNonNullElse(status.getNominatedNodeName(), ""),
         status.getConditions().stream()
             .anyMatch(

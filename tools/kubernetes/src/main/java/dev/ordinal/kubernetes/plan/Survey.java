@@ -225,7 +225,7 @@ public final class Survey {
   private List<PodState> nominees() {
     return seen.values().stream()
         .flatMap(each -> each instanceof PodState pod ? Stream.of(pod) : Stream.empty())
-        .filter(pod -> pod.keeps(claim.node(), standing.priority()))
+        .filter(pod -> pod.keeps(claim, standing))
         .filter(pod -> chargesOf(pod.subject()).findAny().isEmpty())
         .toList();
   }

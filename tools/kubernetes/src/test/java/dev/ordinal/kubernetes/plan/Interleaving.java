@@ -34,7 +34,8 @@ import java.util.stream.Stream;
 final class Interleaving {
   private static final Amounts CAPACITY = Amounts.parse("cpu=5 pods=3");
 
-  private static final Standing USUAL = new Standing(0, "", false, false, Amounts.NONE, false);
+  private static final Standing USUAL =
+      new Standing(0, "one", "", false, false, Amounts.NONE, false);
 
   /** Only this node changes its size, leaves, and gets pods without an admission. */
   private static final String UNSTEADY = "c";

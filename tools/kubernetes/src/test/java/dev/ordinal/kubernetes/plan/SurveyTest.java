@@ -40,11 +40,13 @@ class SurveyTest extends LedgerFixture {
   }
 
   private static PodState pod(String name, String node, int cpus, int priority) {
-    return pod(name, node, cpus(cpus), new Standing(priority, "", false, false, cpus(cpus), false));
+    return pod(
+        name, node, cpus(cpus), new Standing(priority, "one", "", false, false, cpus(cpus), false));
   }
 
   private static PodState nominee(int cpus) {
-    return pod("urgent", "", cpus(cpus), new Standing(10, "n", true, false, cpus(cpus), false));
+    return pod(
+        "urgent", "", cpus(cpus), new Standing(10, "two", "n", true, false, cpus(cpus), false));
   }
 
   private PodState exists(PodState pod) {
@@ -135,7 +137,7 @@ class SurveyTest extends LedgerFixture {
   @Test
   void aBindingThatItsSchedulerReportsAsFailedIsGivenUp() {
     assertThat(commits(bind(pod("a", "", 3, 0)))).isTrue();
-    exists(pod("a", "", cpus(3), new Standing(0, "", true, false, cpus(3), false)));
+    exists(pod("a", "", cpus(3), new Standing(0, "one", "", true, false, cpus(3), false)));
     assertThat(patience(bind(pod("b", "", 2, 0)))).isGreaterThan(Survey.PATIENCE);
     giveUpOnDoubtfulCharges();
     assertThat(commits(bind(pod("b", "", 2, 0)))).isTrue();
@@ -159,13 +161,13 @@ class SurveyTest extends LedgerFixture {
 
   @Test
   void aPodWaitsForTheKubeletsVerdictOnAResize() {
-    exists(pod("a", "n", cpus(4), new Standing(0, "", false, false, cpus(1), false)));
+    exists(pod("a", "n", cpus(4), new Standing(0, "one", "", false, false, cpus(1), false)));
     assertThat(patience(bind(pod("b", "", 3, 0)))).isPositive();
   }
 
   @Test
   void aDeferredResizeKeepsPodsOutOnlyIfTheKubeletCanGrantItNow() {
-    exists(pod("a", "n", cpus(3), new Standing(0, "", false, false, cpus(1), true)));
+    exists(pod("a", "n", cpus(3), new Standing(0, "one", "", false, false, cpus(1), true)));
     PodState neighbour = exists(pod("b", "n", 2, 0));
     Verdict first = bind(pod("c", "", 1, 0));
     Verdict second = bind(pod("d", "", 1, 0));
@@ -225,7 +227,7 @@ class SurveyTest extends LedgerFixture {
   @Test
   void aRecordedPodWithAnUnlistedResourceKeepsNobodyOut() {
     Amounts request = cpus(1).and("a.io/unlisted", 5);
-    Standing standing = new Standing(0, "", false, false, request, false);
+    Standing standing = new Standing(0, "one", "", false, false, request, false);
     PodState first = exists(pod("a", "n", request, standing));
     assertThat(commits(bind(pod("b", "", request, standing)))).isTrue();
     assertThat(commits(verdict(Charge.resizing(first, request.and("cpu", 2000)), first))).isTrue();
@@ -258,8 +260,16 @@ class SurveyTest extends LedgerFixture {
   }
 
   @Test
+  void aSchedulerIsTrustedWithItsOwnNominationsOnlyWhenItBinds() {
+    exists(nominee(3));
+    Standing same = new Standing(0, "two", "", false, false, cpus(2), false);
+    assertThat(create(pod("a", "n", cpus(2), same))).isInstanceOf(Verdict.Blocked.class);
+    assertThat(commits(bind(pod("b", "", cpus(2), same)))).isTrue();
+  }
+
+  @Test
   void aNomineeLeavesWhatItDoesNotNeedAfterItsVictimsHaveEnded() {
-    exists(pod("victim", "n", cpus(2), new Standing(0, "", false, true, cpus(2), false)));
+    exists(pod("victim", "n", cpus(2), new Standing(0, "one", "", false, true, cpus(2), false)));
     exists(nominee(3));
     Verdict first = bind(pod("a", "", 1, 0));
     Verdict second = bind(pod("b", "", 1, 0));
