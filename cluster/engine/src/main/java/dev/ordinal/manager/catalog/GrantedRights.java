@@ -1,15 +1,16 @@
 package dev.ordinal.manager.catalog;
 
+import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Multimaps;
+import com.google.common.collect.SetMultimap;
 import dev.ordinal.client.AccessRule;
 import dev.ordinal.common.Internal;
+import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.access.Team;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** Derives the rights on clusters from the store's access rules. */
@@ -42,22 +43,29 @@ public final class GrantedRights {
         identity, prefixes(own, false), writable, Team.grantedBy(writable, prefixes(all, true)));
   }
 
+  /** The roles that have a team, by whether they also have the right to use the host. */
+  public record TeamRoles(Team team, List<String> withHost, List<String> withoutHost) {}
+
   /**
-   * Returns the teams that may use the host as a whole, because each role that has the team also
-   * has that right. Who the members are does not matter, so removing one extends no right.
+   * Returns the teams of which some role may use the host. Who the members are does not matter, so
+   * removing one extends no right.
    */
-  public static List<Team> teamsThatUseHost(List<AccessRule> rules) {
+  public static List<TeamRoles> teamsThatUseHost(List<AccessRule> rules) {
     List<AccessRule.Grant> all = grants(rules);
-    Map<Team, Boolean> isGranted = new LinkedHashMap<>();
+    SetMultimap<Team, String> with = LinkedHashMultimap.create();
+    SetMultimap<Team, String> without = LinkedHashMultimap.create();
     Multimaps.index(all, AccessRule.Grant::role)
         .asMap()
         .forEach((role, own) -> {
           Rights rights = of(role, List.copyOf(own), all);
           for (Team team : rights.teams()) {
-            isGranted.merge(team, rights.in(team.cluster()).usesHost(), Boolean::logicalAnd);
+            (rights.has(ClusterRight.USE_HOST, team.cluster()) ? with : without).put(team, role);
           }
         });
-    return isGranted.keySet().stream().filter(isGranted::get).toList();
+    return with.keySet().stream()
+        .map(team ->
+            new TeamRoles(team, List.copyOf(with.get(team)), List.copyOf(without.get(team))))
+        .toList();
   }
 
   private static List<AccessRule.Grant> grants(List<AccessRule> rules) {

@@ -7,6 +7,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.GrantedRights;
+import dev.ordinal.manager.catalog.GrantedRights.TeamRoles;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.model.Capabilities;
@@ -31,17 +32,24 @@ public record HostGrants(ClusterStore store, Supplier<List<AccessRule>> rules) i
   @Override
   public void run() {
     Catalog seen = store.latest();
-    for (Team team : GrantedRights.teamsThatUseHost(rules.get())) {
-      if (seen.instanceStates(team.cluster()).stream()
-          .anyMatch(each ->
-              !each.instance().has(Capabilities.TASK_LIMITS)
-                  || !Capabilities.runsContainers(each.instance()))) {
+    List<TeamRoles> teams = GrantedRights.teamsThatUseHost(rules.get());
+    RolesWithoutHost.keepOnly(store, teams);
+    for (TeamRoles roles : teams) {
+      Team team = roles.team();
+      if (RolesWithoutHost.record(store, roles).isEmpty() && needsHost(seen, team)) {
         JobHostRight right = new JobHostRight(team.cluster(), team.share());
         change(team, "jobs", right.lackedBy(seen), right::extendTo);
         extendToServices(seen, team);
         extendToWaitingTasks(seen, team);
       }
     }
+  }
+
+  private static boolean needsHost(Catalog seen, Team team) {
+    return seen.instanceStates(team.cluster()).stream()
+        .anyMatch(each ->
+            !each.instance().has(Capabilities.TASK_LIMITS)
+                || !Capabilities.runsContainers(each.instance()));
   }
 
   private void extendToServices(Catalog seen, Team team) {

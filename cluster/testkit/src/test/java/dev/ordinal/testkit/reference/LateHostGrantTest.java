@@ -64,6 +64,41 @@ class LateHostGrantTest {
   }
 
   @Test
+  void workOfARoleThatHasLeftTheTeamGetsTheRightOnlyByANewGrant() {
+    String team = ClusterRight.TEAM.prefix("default/red");
+    grant("red", USE_HOST);
+    grant("interns", team, "dan");
+    submit("red", "job");
+    assertThat(sharesThatRun()).isEmpty();
+
+    revoke("interns", team);
+    assertThat(sharesThatRun()).isEmpty();
+    revoke("red", USE_HOST);
+    assertThat(sharesThatRun()).isEmpty();
+
+    grant("red", USE_HOST);
+    assertThat(sharesThatRun()).containsExactly("red");
+  }
+
+  @Test
+  void workStartsOnceTheLastRoleOfItsTeamHasTheRight() {
+    grant("interns", ClusterRight.TEAM.prefix("default/red"), "dan");
+    submit("red", "job");
+    grant("red", USE_HOST);
+    assertThat(sharesThatRun()).isEmpty();
+
+    grant("interns", USE_HOST);
+    assertThat(sharesThatRun()).containsExactly("red");
+  }
+
+  @Test
+  void theRightToChangeTheClusterIsNotExtendedToWaitingWork() {
+    submit("red", "job");
+    grant("red", ClusterRight.WRITE_CLUSTER.prefix("default"));
+    assertThat(sharesThatRun()).isEmpty();
+  }
+
+  @Test
   void aServiceThatRunsKeepsItsLimits() {
     cluster.addInstance(InstanceSpec.of(2_048, 4_096));
     submit("red", "service");
@@ -80,6 +115,10 @@ class LateHostGrantTest {
     for (String member : members) {
       rules.add(new AccessRule.Member(role, member));
     }
+  }
+
+  private void revoke(String role, String prefix) {
+    rules.remove(new AccessRule.Grant(role, AccessRule.Right.WRITE, Key.of(prefix)));
   }
 
   private void submit(String team, String kind) {
