@@ -81,7 +81,7 @@ check_store() {
   local values=(
     --set "tls.enabled=true,tls.certificate=replica.pem,tls.key=,tls.authority="
     --set "priorityClassName=system-cluster-critical,domain=.ordinal.svc"
-    --set "backup.destination=s3://backups/first,backup.endpoint=http://10.88.0.1:8333,backup.options=--tls-cert /secrets/admin.pem"
+    --set "backup.destination=s3://backups/first,backup.endpoint=http://10.88.0.1:8333,backup.region=us-east-1,backup.options=--tls-cert /secrets/admin.pem"
   )
   make_certificates .ordinal.svc
   start_s3
@@ -106,10 +106,33 @@ check_store() {
   eventually denies
   says kubernetes/node/node1 in_store pools kubernetes/node/ || fail "the webhook does not use this store"
   step "moving the webhook to a store of its own"
-  chart upgrade ordinal-webhook --set hold=1s
-  eventually says . epoch
-  not says addresses=ordinal k get pods -l app=ordinal-webhook -o yaml >/dev/null || fail "the new store has begun beside the old copies"
-  serves
+  changes_store 3 chart upgrade ordinal-webhook --set hold=1s
+  step "rolling that back"
+  changes_store 2 quietly helm rollback ordinal-webhook --namespace ordinal
+}
+
+# Prints the address of each copy that says that it is ready.
+ready_copies() {
+  local address
+  for address in $(pods ordinal-webhook | cut -d ' ' -f 2); do
+    if curl --silent --fail --max-time 5 "http://$address:7444/ready" >/dev/null; then echo "$address"; fi
+  done
+}
+
+# has_new_copy ADDRESSES
+has_new_copy() { ready_copies | grep -vxF "$1"; }
+
+# changes_store COPIES COMMAND...: no old copy may still be ready when the first new one is.
+changes_store() {
+  local old address
+  old=$(ready_copies)
+  "${@:2}"
+  eventually has_new_copy "$old"
+  for address in $old; do
+    not curl --silent --fail --max-time 2 "http://$address:7444/ready" || fail "copies of two stores are ready together"
+  done
+  eventually are_ready ordinal-webhook "$1"
+  eventually denies
 }
 
 # manifest NAME: prints it with the image of the test.

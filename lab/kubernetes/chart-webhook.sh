@@ -80,7 +80,7 @@ check_repairs() {
   eventually says '(.*ErrImageNeverPull){3}' k get pods
   chart upgrade ordinal-webhook --reuse-values --wait --timeout 5m
   serves
-  for kind in service deployment; do
+  for kind in service lease clusterrolebinding deployment; do
     step "deleting the $kind, and upgrading"
     quietly k delete "$kind" ordinal-webhook
     eventually trial node1 1000

@@ -7,7 +7,7 @@
 #   life-cycle     installs, upgrades, drains, deletes all pods and uninstalls on three nodes, under a stream of pods
 #   failures       with the policy Fail: a killed process, a lost node, pods that are cut off from the API server, and the removal
 #   certificates   an authority that expires, a Secret as cert-manager writes it, and the options for reports and shared nodes
-#   repairs        with the policy Fail: a wrong image, a deleted Service and a deleted Deployment, each repaired by an upgrade
+#   repairs        with the policy Fail: a wrong image, and deleted parts of the release, each repaired by an upgrade
 #   store          the store's chart with TLS, a lost volume, a backup and a restore, and the webhook on that store. It needs WEED
 #   manifests      the released manifests, installed as their comments say
 #

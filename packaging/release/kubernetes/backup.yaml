@@ -33,7 +33,7 @@ spec:
     metadata:
       labels: {app: ordinal-backup}
       # A change of the settings restarts the pod.
-      annotations: {ordinal.dev/settings: "1d9ca9c04ed97398180f2fbecd02e8d2094de3c6"}
+      annotations: {ordinal.dev/settings: "4f647d87bfe498605f5a2a7158c37ec691386c4f"}
     spec:
       automountServiceAccountToken: false
       securityContext:

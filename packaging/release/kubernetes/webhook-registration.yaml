@@ -49,3 +49,7 @@ webhooks:
         expression: >-
           authorizer.serviceAccount('ordinal', 'ordinal-webhook').group('ordinal.dev').resource('reviews')
           .namespace('ordinal').check('answer').allowed()
+      # No copy can be ready once its ClusterRole is gone.
+      - name: can-read
+        expression: >-
+          authorizer.serviceAccount('ordinal', 'ordinal-webhook').group('').resource('pods').check('list').allowed()

@@ -22,6 +22,7 @@ certificate:
   # A Secret that has tls.crt, tls.key and ca.crt for the name RELEASE.NAMESPACE.svc. The pods follow its changes.
   secretName: ""
   # With an existing store, the pods can do without the right to change anything in Kubernetes. They then mount that Secret.
+  # They cannot switch the registration off, so delete that first. Change their store only by `helm upgrade`, and not by a rollback.
   mounted:
     # The Secret's one key that has both the certificate and its private key.
     file: ""

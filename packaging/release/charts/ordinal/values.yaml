@@ -42,7 +42,10 @@ backup:
   destination: ""
   # Such as https://s3.example.com.
   endpoint: ""
-  # Further options of `ordinal backup save`. With TLS, add a client's certificate to the Secret, and --tls-cert /secrets/FILE here.
+  # The bucket's region, if it is not us-east-1.
+  region: ""
+  # Further options of `ordinal backup save`. Without --keep, nothing is pruned.
+  # With TLS, add a client's certificate to the Secret, and --tls-cert /secrets/FILE here.
   options: --keep 7d
   resources:
     requests: {cpu: 100m, memory: 256Mi}

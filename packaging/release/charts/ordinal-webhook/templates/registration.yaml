@@ -49,3 +49,7 @@ webhooks:
         expression: >-
           authorizer.serviceAccount('{{ .Release.Namespace }}', '{{ .Release.Name }}').group('ordinal.dev').resource('reviews')
           .namespace('{{ .Release.Namespace }}').check('answer').allowed()
+      # No copy can be ready once its ClusterRole is gone.
+      - name: can-read
+        expression: >-
+          authorizer.serviceAccount('{{ .Release.Namespace }}', '{{ .Release.Name }}').group('').resource('pods').check('list').allowed()

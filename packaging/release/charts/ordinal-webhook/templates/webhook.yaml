@@ -29,8 +29,8 @@ kind: Deployment
 spec:
   replicas: {{ $store.addresses | empty | ternary 3 $store.copies }}
   strategy:
-    {{- if ne $before $store.addresses }}
-    # Two stores must never admit pods at the same time.
+    {{- if and $certificate.mounted.file (ne $before $store.addresses) }}
+    # Two stores must never admit pods at the same time, and these pods do not notice that the store has changed.
     type: Recreate
     {{- else if $store.addresses }}
     type: RollingUpdate

@@ -7,7 +7,7 @@ metadata:
 data:
   destination: {{ quote .Values.backup.destination }}
   # For every command that reads or writes the backup.
-  access: --s3-endpoint {{ required "backup.destination needs backup.endpoint, the URL of its server" .Values.backup.endpoint }} --s3-credentials /secrets/credentials --key-file /secrets/backup.key
+  access: --s3-endpoint {{ required "backup.destination needs backup.endpoint, the URL of its server" .Values.backup.endpoint }}{{ with .Values.backup.region }} --s3-region {{ . }}{{ end }} --s3-credentials /secrets/credentials --key-file /secrets/backup.key
   options: {{ quote .Values.backup.options }}
 {{- /* The restored store has a new history, which must not be saved over the backup that it came from. */}}
 {{- if ne (include "ordinal.start" .) "restore" }}

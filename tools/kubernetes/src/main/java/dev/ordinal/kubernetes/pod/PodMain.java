@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 import picocli.CommandLine.Command;
@@ -105,33 +106,40 @@ public final class PodMain extends Verb {
     Release release = new Release(namespace, name);
     // The container's own files, which a restart discards.
     Path dir = Files.createTempDirectory("ordinal-pod-");
-    Removal removal = new Removal(client, release);
+    Removal removal = new Removal(client, release, addresses.isEmpty());
     removal.start();
+    StoreChoice choice = new StoreChoice(client, release, addresses);
+    choice.start();
+    Supplier<Optional<String>> outdated = () -> removal.problem().or(choice::problem);
     Optional<String> replicaIp = Optional.of(ip).filter(_ -> addresses.isEmpty());
     PodCertificates certificates =
         new PodCertificates(client, release, replicaIp, certificateSecret, dir);
     certificates.start();
     Runnable stop =
         addresses.isEmpty()
-            ? withOwnStore(new SeatLease(client, release), certificates, removal, dir)
-            : withExistingStore(certificates, removal);
+            ? withOwnStore(new SeatLease(client, release), certificates, outdated, dir)
+            : withExistingStore(certificates, outdated);
     return serve(options.greeting(), new GracefulStop(stop, STOP_MAX));
   }
 
   /** Returns what stops it. */
-  private Runnable withExistingStore(PodCertificates certificates, Removal removal) {
+  private Runnable withExistingStore(
+      PodCertificates certificates, Supplier<Optional<String>> outdated) {
     Webhook webhook =
         Webhook.start(
             options,
             new TlsCredentials(certificates.forApiServer()),
             () -> OrdinalClient.builder(addresses),
-            () -> removal.problem().or(certificates::problem));
+            () -> outdated.get().or(certificates::problem));
     return webhook::close;
   }
 
   /** Returns what stops it. */
   private Runnable withOwnStore(
-      SeatLease lease, PodCertificates certificates, Removal removal, Path dir) {
+      SeatLease lease,
+      PodCertificates certificates,
+      Supplier<Optional<String>> outdated,
+      Path dir) {
     PodReplica replica =
         new PodReplica(dir.resolve("replica"), ip, certificates.forStore(), lease.release().host());
     OwnStore store = new OwnStore(lease, new Occupant(newId(), ip, PodMain::newId), replica);
@@ -143,7 +151,7 @@ public final class PodMain extends Verb {
             () ->
                 OrdinalClient.builder(List.of(replica.clientAddress()))
                     .tls(certificates.forStore()),
-            () -> removal.problem().or(store::problem).or(certificates::problem));
+            () -> outdated.get().or(store::problem).or(certificates::problem));
     store.start(webhook::reconnect);
     return () -> {
       webhook.close();

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Switches the registration off when somebody deletes the release's namespace, Deployment or
- * Service. Otherwise the policy Fail would block pods until the rest is gone too. The registration
+ * Switches the registration off when somebody deletes the release's namespace, Deployment, Service
+ * or Lease. Otherwise the policy Fail would block pods until the rest is gone too. The registration
  * is in force only while the release's RoleBinding exists, so this deletes that.
  */
 final class Removal {
@@ -23,12 +23,14 @@ final class Removal {
 
   private final KubernetesClient client;
   private final Release release;
+  private final boolean needsLease;
   private final Chore rounds = new Chore("check that it is still installed", ROUND, this::round);
   private volatile boolean isOff;
 
-  Removal(KubernetesClient client, Release release) {
+  Removal(KubernetesClient client, Release release, boolean needsLease) {
     this.client = client;
     this.release = release;
+    this.needsLease = needsLease;
   }
 
   void start() {
@@ -67,8 +69,11 @@ final class Removal {
     if (isDeleted(client.apps().deployments().inNamespace(namespace).withName(name).get())) {
       return Optional.of("Deployment");
     }
-    return isDeleted(client.services().inNamespace(namespace).withName(name).get())
-        ? Optional.of("Service")
+    if (isDeleted(client.services().inNamespace(namespace).withName(name).get())) {
+      return Optional.of("Service");
+    }
+    return needsLease && isDeleted(client.leases().inNamespace(namespace).withName(name).get())
+        ? Optional.of("Lease")
         : Optional.empty();
   }
 
