@@ -46,6 +46,22 @@ class MonitoringIT {
     }
   }
 
+  /** Most of them are served only in some trouble, so no scrape has them all. */
+  @Test
+  void theManagersCodeNamesEveryMetricOfItsPage() throws IOException {
+    StringBuilder code = new StringBuilder();
+    try (Stream<Path> files = Files.walk(Page.PROJECT.resolve("cluster/manager/src/main/java"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        code.append(Files.readString(file));
+      }
+    }
+    Pattern name = Pattern.compile("`ordinal_(\\w+?)(?:_total)?`");
+
+    assertThat(find(name, METRICS.resolveSibling("manager-metrics.md")).map(each -> each.group(1)))
+        .isNotEmpty()
+        .allMatch(each -> code.indexOf('"' + each + '"') >= 0);
+  }
+
   @Test
   void alertsFireInTroubleAndOnlyThen() throws Exception {
     Program.require("promtool", "ORDINAL_PROMETHEUS");
