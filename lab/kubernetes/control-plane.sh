@@ -77,11 +77,13 @@ start_scheduler() {
 # Each binds the pods that name it, from scheduler-0 on, and does not know the others' plans.
 start_schedulers() {
   local i
+  # As in a real cluster, flow control applies to them. It exempts an administrator, whose burst of bindings can overwhelm the API server.
+  sed 's/user: {token:/user: {as: "system:kube-scheduler", token:/' "$work/kubeconfig" >"$work/scheduler.kubeconfig"
   for ((i = 0; i < $1; i++)); do
     cat >"$work/scheduler-$i.yaml" <<END
 apiVersion: kubescheduler.config.k8s.io/v1
 kind: KubeSchedulerConfiguration
-clientConnection: {kubeconfig: "$work/kubeconfig", qps: 5000, burst: 5000}
+clientConnection: {kubeconfig: "$work/scheduler.kubeconfig", qps: 5000, burst: 5000}
 leaderElection: {leaderElect: false}
 profiles:
   - schedulerName: scheduler-$i
