@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from api import CORE, Failed, call, do, get, make_node, pod_spec, resource, same, until
+from api import CORE, Failed, call, do, get, make_node, metric, pod_spec, resource, same, until
 from webhook import PATIENCE, Json, monitor, pools, reviews
 
 PODS = CORE + "/pods"
@@ -51,13 +51,19 @@ def expect(what: str, **wanted: tuple[int, int] | None) -> None:
     print("holds:", what, flush=True)
 
 
+def pod_lists() -> float:
+    return float(metric("apiserver_request_total", 'verb="LIST"', 'resource="pods"', 'scope="cluster"'))
+
+
 def bindings() -> None:
     for name, cpu in ("a", 3), ("b", 2), ("c", 1):
         do("POST", PODS, pod(name, cpu))
     admitted(bind("b", "n1", dryRun="All"))
     admitted(bind("a", "n1"))
     lacks = "node n1 has insufficient cpu: the pod requests 2, and other pods leave 1"
+    lists = pod_lists()
     refused(bind("b", "n1"), 403, lacks)
+    same(pod_lists(), lists, "the number of lists of pods, for which the API server may read all pods")
     refused(bind("b", "n1", dryRun="All"), 403, lacks)
     refused(call("POST", CORE + "/bindings", binding("b", "n1")), 403, lacks)
     refused(call("POST", PODS, pod("d", 2, nodeName="n1")), 403, lacks)

@@ -21,7 +21,6 @@ import dev.ordinal.kubernetes.plan.Survey.Verdict;
 import dev.ordinal.kubernetes.plan.Waiters;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -90,17 +89,15 @@ record Admitter(Cluster cluster, Store store, Reconciler reconciler, Readiness r
 
   /** Empty if that depends on charges which had to be corrected, or have changed meanwhile. */
   private Optional<Verdict> survey(Charge claim, Standing standing) {
+    Correction correction = reconciler.correction(readiness.require(store.current()), Survey.DOUBT);
     List<Subject> subjects = new ArrayList<>(List.of(claim.pod()));
     if (claim.hasNode()) {
       NodeName node = new NodeName(claim.node());
       subjects.add(node);
-      subjects.addAll(store.holders(store.cached().poolKey(node.name())));
+      subjects.addAll(store.holders(correction.ledger().poolKey(node.name())));
       subjects.addAll(cluster.cachedNominees(claim, standing));
     }
-    Correction correction = reconciler.correction(readiness.require(store.current()), Survey.DOUBT);
-    Map<Subject, Observation> seen =
-        claim.hasNode() ? cluster.readPodsOn(claim.node()) : new LinkedHashMap<>();
-    subjects.forEach(subject -> seen.computeIfAbsent(subject, cluster::read));
+    Map<Subject, Observation> seen = cluster.readAll(subjects.stream());
     Optional<Verdict> verdict =
         reconciler.correctAll(correction, seen.values())
             ? Optional.empty()

@@ -1,6 +1,7 @@
 package dev.ordinal.kubernetes;
 
 import com.google.common.base.Throwables;
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ordinal.kubernetes.plan.Charge;
 import dev.ordinal.kubernetes.plan.Observation;
 import dev.ordinal.kubernetes.plan.Observation.ClaimState;
@@ -31,8 +32,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +47,12 @@ final class Cluster implements AutoCloseable {
   private static final Duration SILENCE_MAX = Duration.ofSeconds(10);
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
+  /**
+   * Each concurrent read needs a connection of its own. More of them only slow down an API server
+   * that is saturated, until it fails to answer the heartbeat too.
+   */
+  private static final int READS_MAX = 8;
+
   /** A heartbeat reads this node, which need not exist. */
   private static final NodeName HEARTBEAT = new NodeName("ordinal-heartbeat");
 
@@ -52,6 +60,7 @@ final class Cluster implements AutoCloseable {
   private final Map<String, String> selector;
   private final List<Reflector<?>> reflectors = new CopyOnWriteArrayList<>();
   private final Map<Subject, PodState> nominees = new ConcurrentHashMap<>();
+  private final Semaphore reads = new Semaphore(READS_MAX, true);
   private final ExecutorService threads =
       Executors.newCachedThreadPool(Thread.ofPlatform().name("cluster-", 1).daemon().factory());
 
@@ -233,26 +242,32 @@ final class Cluster implements AutoCloseable {
         .toList();
   }
 
-  /** A read without a resource version is linearizable. */
-  Observation read(Subject subject) {
-    return explained(() -> get(subject));
-  }
-
-  Map<Subject, Observation> readPodsOn(String node) {
+  /**
+   * Reads each object by its name. A linearizable list of one node's pods would be a single
+   * request, but the API server may have to read all pods of the cluster for it.
+   */
+  Map<Subject, Observation> readAll(Stream<Subject> subjects) {
     Map<Subject, Observation> all = new LinkedHashMap<>();
-    explained(() -> client.pods().inAnyNamespace().withField("spec.nodeName", node).list())
-        .getItems()
-        .stream()
-        .map(PodState::of)
-        .forEach(pod -> all.put(pod.subject(), pod));
+    subjects
+        .distinct()
+        .gather(Gatherers.mapConcurrent(READS_MAX, this::read))
+        .forEach(seen -> all.put(seen.subject(), seen));
     return all;
   }
 
-  private <T> T explained(Supplier<T> request) {
+  /** A read without a resource version is linearizable. */
+  Observation read(Subject subject) {
+    if (!Uninterruptibles.tryAcquireUninterruptibly(reads, TIMEOUT)) {
+      throw new IllegalStateException(
+          "the API server at %s is too slow: a read has waited %d s for earlier ones"
+              .formatted(client.getMasterUrl(), TIMEOUT.toSeconds()));
+    }
     try {
-      return request.get();
+      return get(subject);
     } catch (KubernetesClientException e) {
       throw new IllegalStateException(describe(client, e), e);
+    } finally {
+      reads.release();
     }
   }
 

@@ -82,8 +82,8 @@ public final class Survey {
 
   /**
    * @param ledger needs no {@link Correction} for any of {@code seen}
-   * @param seen the node, its pods, the holders of its pool, its nominees, and the pod of {@code
-   *     claim}, all read after the ledger
+   * @param seen the node, the holders of its pool, its nominees, and the pod of {@code claim}, all
+   *     read after the ledger
    */
   public Survey(Ledger ledger, Map<Subject, Observation> seen, Charge claim, Standing standing) {
     this.ledger = ledger;
