@@ -127,10 +127,8 @@ public final class DemoVerb extends Verb {
     LocalCluster cluster = store.cluster();
     try (LocalConsole console = InstalledConsole.local(cluster.addresses(), LocalConsole.PORT)) {
       System.err.printf(
-          "The console is at %s/#%s%nThe schedulers begin in %d s.%n",
-          console.url(),
-          options.needingEngine().isPresent() ? ENGINE_MAP : POOL_MAP,
-          SlowMotion.HEAD_START.toSeconds());
+          "The console is at %s/#%s%n",
+          console.url(), options.needingEngine().isPresent() ? ENGINE_MAP : POOL_MAP);
       int code = print(run(workload, store, timeline));
       return serve(
           "The console stays open: drag its time slider to see the past. End with Ctrl-C.",
@@ -167,6 +165,7 @@ public final class DemoVerb extends Verb {
       store.schedulers().register();
       ready.complete(true);
       if (watch) {
+        System.err.printf("The schedulers begin in %d s.%n", SlowMotion.HEAD_START.toSeconds());
         Thread.sleep(SlowMotion.HEAD_START);
         started = System.nanoTime();
       }

@@ -71,14 +71,15 @@ final class LeaderKill implements AutoCloseable {
     ReplicaProcess leader = cluster.replica(leaders.leader());
     timeline.leaderKilled();
     leader.kill();
-    say.accept("Half-way, the leader of the store is killed: node %d.".formatted(leader.node()));
+    say.accept("Half-way, the leader of the store is killed: replica %d.".formatted(leader.node()));
     thread.execute(() -> restart(leader, downtime));
   }
 
   private void restart(ReplicaProcess killed, Duration downtime) {
     long since = System.nanoTime();
     if (awaitLeaderOtherThan(killed.node(), downtime)) {
-      say.accept("Node %d leads now. Nothing that was placed is lost.".formatted(leaders.leader()));
+      say.accept(
+          "Replica %d leads now. Nothing that was placed is lost.".formatted(leaders.leader()));
     }
     boolean _ =
         Uninterruptibles.awaitUninterruptibly(
