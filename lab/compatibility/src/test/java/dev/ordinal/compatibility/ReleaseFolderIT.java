@@ -79,8 +79,14 @@ class ReleaseFolderIT {
   @Test
   void itsReadmeNamesItsFiles() throws Exception {
     assertThat(shell(release, "grep -oE '[^ ]+[.]tar[.]gz' README.txt | xargs ls").lines())
-        .hasSize(2);
+        .hasSize(4);
     assertThat(release.resolve("README.txt")).content().doesNotContain("@");
+  }
+
+  @Test
+  void itHasThePagesThatTheProgramsName() throws Exception {
+    assertThat(shell(release, "tar -tzf ordinal-manual-*.tar.gz"))
+        .contains("/docs/README.md", "/docs/reference/cli.md", "/docs/images/", "/examples/");
   }
 
   @Test

@@ -18,12 +18,16 @@ import picocli.CommandLine.Parameters;
     description = "Commits the transaction in a JSON file.",
     footerHeading = "%nExample:%n",
     footer = {
+      "  {\"groups\": [{\"operations\": [",
+      "     {\"key\": \"node/n1\", \"createPool\": {\"cpu\": 8000}}]}]}",
+      "",
+      "That creates a pool, and this places a task on it:",
       "  {\"groups\": [{",
       "     \"guards\": [{\"key\": \"task/t1\", \"exists\": false}],",
       "     \"operations\": [{\"key\": \"task/t1\", \"put\": \"web\", \"allocate\": [",
       "       {\"amounts\": {\"cpu\": 4000}, \"pools\": [\"node/n1\", \"node/n2\"]}]}]}]}",
       "",
-      "docs/reference/cli.md has every field."
+      "The manual's page docs/reference/cli.md has every field."
     })
 public final class TxnVerb extends StoreVerb {
   /** What the largest transaction can need, with every byte of it written as {@code \\u001b}. */
