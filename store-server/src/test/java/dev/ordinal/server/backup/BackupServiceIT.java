@@ -64,7 +64,6 @@ class BackupServiceIT {
   @BeforeEach
   void start() {
     store = TestCluster.start(folder, 1);
-    await().until(() -> journal().head().settings().level() == FeatureLevel.NEWEST);
   }
 
   @AfterEach

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import dev.ordinal.journal.outcome.Outcome;
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Bounds;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
@@ -295,9 +294,6 @@ class EtcdApiTest {
 
   @Test
   void aPoolIsAValueWhoseSumCannotBeBroken() {
-    await()
-        .until(() ->
-            cluster.server(1).replica().journal().head().settings().level() == FeatureLevel.NEWEST);
     var _ =
         cluster
             .stub(1)

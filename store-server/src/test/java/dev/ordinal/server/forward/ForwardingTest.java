@@ -11,7 +11,6 @@ import dev.ordinal.journal.feed.Selection;
 import dev.ordinal.journal.feed.Subscription;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.record.Version;
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Operation;
@@ -39,7 +38,6 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -55,7 +53,6 @@ class ForwardingTest {
   @BeforeAll
   void start(@TempDir Path folder) {
     cluster = TestCluster.start(folder, 3);
-    Awaitility.await().until(() -> follower().head().settings().level() == FeatureLevel.NEWEST);
   }
 
   @AfterAll

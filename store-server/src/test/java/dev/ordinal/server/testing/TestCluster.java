@@ -51,7 +51,7 @@ public final class TestCluster implements AutoCloseable {
     this.tuning = tuning;
   }
 
-  /** Formats and starts replicas 1 to {@code replicas}, and waits until one leads. */
+  /** Formats and starts replicas 1 to {@code replicas}, and waits until they offer all features. */
   public static TestCluster start(Path folder, int replicas) {
     return start(folder, replicas, UnaryOperator.identity());
   }
@@ -69,6 +69,8 @@ public final class TestCluster implements AutoCloseable {
       Formatting.founder(cluster.dir(node), cluster.id, node, cluster.members, Profile.SMALL);
       cluster.start(node, stores.apply(node));
     }
+    // Plain gRPC does not repeat a request that comes before the newest feature level.
+    cluster.replicas.awaitFeatures();
     int _ = cluster.awaitLeader();
     return cluster;
   }
