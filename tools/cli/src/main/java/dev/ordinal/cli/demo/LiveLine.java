@@ -70,7 +70,7 @@ final class LiveLine implements AutoCloseable {
                 progress.placed(),
                 tasks,
                 progress.refused(),
-                leaders.leader() == 0 ? "none" : "node " + leaders.leader(),
+                leaders.leader() == 0 ? "none" : "replica " + leaders.leader(),
                 (commits - shownCommits) / seconds);
     shownNanos = now;
     shownCommits = commits;
