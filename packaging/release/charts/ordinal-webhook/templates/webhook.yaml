@@ -2,7 +2,9 @@
 {{- $name := .Release.Name }}
 {{- $store := .Values.store }}
 {{- $certificate := .Values.certificate }}
-{{- $before := lookup "apps/v1" "Deployment" .Release.Namespace $name | dig "metadata" "annotations" "ordinal.dev/store" $store.addresses -}}
+{{- $running := lookup "apps/v1" "Deployment" .Release.Namespace $name }}
+{{- $before := dig "metadata" "annotations" "ordinal.dev/store" $store.addresses $running }}
+{{- $noticesChanges := dig "spec" "template" "spec" "containers" (list dict) $running | first | dig "args" list | has "webhook-pod" -}}
 apiVersion: v1
 kind: Service
 {{ include "webhook.metadata" . }}
@@ -29,8 +31,8 @@ kind: Deployment
 spec:
   replicas: {{ $store.addresses | empty | ternary 3 $store.copies }}
   strategy:
-    {{- if and $certificate.mounted.file (ne $before $store.addresses) }}
-    # Two stores must never admit pods at the same time, and these pods do not notice that the store has changed.
+    {{- if and (ne $before $store.addresses) (not $noticesChanges) }}
+    # Two stores must never admit pods at the same time, and the running pods do not notice that the store has changed.
     type: Recreate
     {{- else if $store.addresses }}
     type: RollingUpdate

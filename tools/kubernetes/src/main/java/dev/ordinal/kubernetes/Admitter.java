@@ -97,7 +97,7 @@ record Admitter(Cluster cluster, Store store, Reconciler reconciler, Readiness r
       subjects.addAll(store.holders(correction.ledger().poolKey(node.name())));
       subjects.addAll(cluster.cachedNominees(claim, standing));
     }
-    Map<Subject, Observation> seen = cluster.readAll(subjects.stream());
+    Map<Subject, Observation> seen = cluster.readAll(subjects);
     Optional<Verdict> verdict =
         reconciler.correctAll(correction, seen.values())
             ? Optional.empty()

@@ -34,6 +34,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -246,28 +247,35 @@ final class Cluster implements AutoCloseable {
    * Reads each object by its name. A linearizable list of one node's pods would be a single
    * request, but the API server may have to read all pods of the cluster for it.
    */
-  Map<Subject, Observation> readAll(Stream<Subject> subjects) {
+  Map<Subject, Observation> readAll(List<Subject> subjects) {
+    List<Subject> distinct = subjects.stream().distinct().toList();
+    int width = Math.clamp(distinct.size(), 1, READS_MAX);
     Map<Subject, Observation> all = new LinkedHashMap<>();
-    subjects
-        .distinct()
-        .gather(Gatherers.mapConcurrent(READS_MAX, this::read))
+    inTurn(
+            width,
+            () -> distinct.stream().gather(Gatherers.mapConcurrent(width, this::get)).toList())
         .forEach(seen -> all.put(seen.subject(), seen));
     return all;
   }
 
   /** A read without a resource version is linearizable. */
   Observation read(Subject subject) {
-    if (!Uninterruptibles.tryAcquireUninterruptibly(reads, TIMEOUT)) {
+    return inTurn(1, () -> get(subject));
+  }
+
+  /** Callers are served in order. If they took turns for each read, all would finish too late. */
+  private <T> T inTurn(int width, Supplier<T> requests) {
+    if (!Uninterruptibles.tryAcquireUninterruptibly(reads, width, TIMEOUT)) {
       throw new IllegalStateException(
           "the API server at %s is too slow: a read has waited %d s for earlier ones"
               .formatted(client.getMasterUrl(), TIMEOUT.toSeconds()));
     }
     try {
-      return get(subject);
+      return requests.get();
     } catch (KubernetesClientException e) {
       throw new IllegalStateException(describe(client, e), e);
     } finally {
-      reads.release();
+      reads.release(width);
     }
   }
 

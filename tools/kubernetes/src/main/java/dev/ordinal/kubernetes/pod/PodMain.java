@@ -110,7 +110,7 @@ public final class PodMain extends Verb {
     removal.start();
     StoreChoice choice = new StoreChoice(client, release, addresses);
     choice.start();
-    Supplier<Optional<String>> outdated = () -> removal.problem().or(choice::problem);
+    Supplier<Optional<String>> outdated = () -> choice.problem().or(removal::problem);
     Optional<String> replicaIp = Optional.of(ip).filter(_ -> addresses.isEmpty());
     PodCertificates certificates =
         new PodCertificates(client, release, replicaIp, certificateSecret, dir);
