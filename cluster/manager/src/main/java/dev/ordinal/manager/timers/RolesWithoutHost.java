@@ -46,6 +46,10 @@ record RolesWithoutHost(List<String> roles) {
   }
 
   private static List<String> updated(List<String> stored, TeamRoles now) {
+    if (now.withoutHost().isEmpty() && stored.stream().anyMatch(now.withHost()::contains)) {
+      // A grant, and not a role's leaving, has given the whole team the right.
+      return List.of();
+    }
     return Stream.concat(stored.stream(), now.withoutHost().stream())
         .filter(role -> !now.withHost().contains(role))
         .distinct()

@@ -82,9 +82,13 @@ class LateHostGrantTest {
 
   @Test
   void workStartsOnceTheLastRoleOfItsTeamHasTheRight() {
-    grant("interns", ClusterRight.TEAM.prefix("default/red"), "dan");
+    String team = ClusterRight.TEAM.prefix("default/red");
+    grant("interns", team, "dan");
+    grant("guests", team, "eve");
     submit("red", "job");
     grant("red", USE_HOST);
+    assertThat(sharesThatRun()).isEmpty();
+    revoke("guests", team);
     assertThat(sharesThatRun()).isEmpty();
 
     grant("interns", USE_HOST);
