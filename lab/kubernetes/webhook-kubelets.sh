@@ -6,7 +6,7 @@
 # Each case prints one line that begins with `holds:`. The functions of webhook_kubelets.py and webhook_outages.py describe them:
 #
 #   race devices jobs preemption rivals unlisted quota resize kubelet   what is admitted, and what is refused
-#   expired silent stale claims report-only selector                    readiness, and the options that limit the webhook
+#   expired silent stale storeless claims report-only selector          readiness, and the options that limit the webhook
 #   differential crowd                                                  random workloads, see webhook_workloads.py
 if [[ -z ${CLUSTER:-} ]]; then NODES=3 exec "$(dirname "${BASH_SOURCE[0]}")/kubelets.sh" "${BASH_SOURCE[0]}" "$@"; fi
 PORT=6443 work=$CLUSTER
@@ -26,6 +26,7 @@ restart_copy() {
 
 prepare_webhook
 start_pools
+export POOLS_PROCESS=${running[pools-1]}
 kube install
 # The copy reaches the API server through its Service, as a pod does. So a case can cut that path alone.
 sed -i "s/$KUBE_HOST:$PORT/10.96.0.1:443/" "$work/webhook.kubeconfig"

@@ -203,8 +203,8 @@ def kubelet() -> str:
 CASES = {
     "race": race, "devices": devices, "jobs": jobs, "preemption": preemption, "rivals": rivals, "unlisted": unlisted, "quota": quota,
     "resize": move, "kubelet": kubelet,
-    "expired": webhook_outages.expired, "silent": webhook_outages.silent, "stale": webhook_outages.stale, "claims": claims,
-    "report-only": webhook_outages.report_only, "selector": webhook_outages.selector,
+    "expired": webhook_outages.expired, "silent": webhook_outages.silent, "stale": webhook_outages.stale,
+    "storeless": webhook_outages.storeless, "claims": claims, "report-only": webhook_outages.report_only, "selector": webhook_outages.selector,
     "differential": webhook_workloads.differential, "crowd": webhook_workloads.crowd,
 }
 

@@ -1,7 +1,9 @@
 """The cases of webhook-kubelets.sh in which the webhook leaves pods to Kubernetes."""
 
 import datetime
+import os
 import re
+import signal
 import subprocess
 from collections.abc import Callable
 
@@ -45,6 +47,17 @@ def outage(reason: str, repair: Callable[[], object]) -> str:
     return said
 
 
+def blind_outage(reason: str, repair: Callable[[], object]) -> str:
+    """A copy that could not record pods must compare everything before it is ready, however soon its caches catch up."""
+    def comparisons() -> int:
+        return (WORK / "webhook-1.log").read_text().count("comparing the store")
+
+    before = comparisons()
+    said = outage(reason, repair)
+    same(comparisons() > before, True, "the copy has compared everything")
+    return said
+
+
 def expired() -> str:
     """The copy's certificate expires."""
     folder = WORK / "pools/certs"
@@ -70,14 +83,24 @@ def silent() -> str:
             subprocess.run(["iptables", "-t", "raw", verb, chain, side, "10.96.0.1", "-j", "DROP"], check=True)
 
     rules("-I")
-    return outage("the API server at", lambda: rules("-D"))
+    return blind_outage("the API server at", lambda: rules("-D"))
 
 
 def stale() -> str:
     """The API server answers the copy, but does not let it watch any changes."""
     rules = get(ROLE)["rules"]
     do("PATCH", ROLE, {"rules": [rule | {"verbs": ["get", "list"]} for rule in rules]})
-    return outage("(?i)forbidden", lambda: do("PATCH", ROLE, {"rules": rules}))
+    return blind_outage("(?i)forbidden", lambda: do("PATCH", ROLE, {"rules": rules}))
+
+
+def storeless() -> str:
+    """The store hangs."""
+    store = int(os.environ["POOLS_PROCESS"])
+    os.kill(store, signal.SIGSTOP)
+    try:
+        return blind_outage("cannot read the store", lambda: os.kill(store, signal.SIGCONT))
+    finally:
+        os.kill(store, signal.SIGCONT)
 
 
 def deny_claims() -> None:

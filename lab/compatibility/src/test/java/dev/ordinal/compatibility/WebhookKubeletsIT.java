@@ -23,7 +23,7 @@ class WebhookKubeletsIT {
   @Test
   @Tag("long")
   void itLeavesToKubernetesWhatItCannotOrShallNotDecide() throws Exception {
-    assertHold("expired silent stale claims report-only selector");
+    assertHold("expired silent stale storeless claims report-only selector");
   }
 
   @Test

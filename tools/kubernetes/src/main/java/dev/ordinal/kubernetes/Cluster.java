@@ -52,7 +52,7 @@ final class Cluster implements AutoCloseable {
    * Each concurrent read needs a connection of its own. More of them only slow down an API server
    * that is saturated, until it fails to answer the heartbeat too.
    */
-  private static final int READS_MAX = 8;
+  static final int READS_MAX = 8;
 
   /** A heartbeat reads this node, which need not exist. */
   private static final NodeName HEARTBEAT = new NodeName("ordinal-heartbeat");
@@ -69,6 +69,7 @@ final class Cluster implements AutoCloseable {
   private final Map<Task, String> failures = new ConcurrentHashMap<>();
 
   private volatile long answeredNanos = System.nanoTime() - SILENCE_MAX.toNanos();
+  private volatile long troubledNanos = System.nanoTime();
   private boolean hasStarted;
   private boolean isSelectorUnused;
   private String claimsRefusal = "";
@@ -109,6 +110,9 @@ final class Cluster implements AutoCloseable {
       }
       long began = System.nanoTime();
       Observation _ = get(HEARTBEAT);
+      if (problem().isPresent()) {
+        troubledNanos = System.nanoTime();
+      }
       answeredNanos = began;
       warnOfUnusedSelector();
     });
@@ -205,6 +209,16 @@ final class Cluster implements AutoCloseable {
     return Optional.of(failures.values().stream().findAny().orElse(waiting));
   }
 
+  /** Whether a {@link #problem} has lasted beyond this reading of {@link System#nanoTime}. */
+  boolean wasTroubledAfter(long nanos) {
+    return troubledNanos - nanos > 0;
+  }
+
+  /** The callers of {@link #read} and {@link #readAll} that wait for their turn. */
+  int waitingReaders() {
+    return reads.getQueueLength();
+  }
+
   /** The kinds that it follows, with nodes before pods. */
   List<Reflector<?>> reflectors() {
     return reflectors;
@@ -249,7 +263,8 @@ final class Cluster implements AutoCloseable {
    */
   Map<Subject, Observation> readAll(List<Subject> subjects) {
     List<Subject> distinct = subjects.stream().distinct().toList();
-    int width = Math.clamp(distinct.size(), 1, READS_MAX);
+    // With all turns, one slow answer would hold up every other caller.
+    int width = Math.clamp(distinct.size(), 1, READS_MAX / 2);
     Map<Subject, Observation> all = new LinkedHashMap<>();
     inTurn(
             width,

@@ -32,8 +32,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Commits {@link Correction}s: for everything at the start and after a loss of data, and otherwise
- * wherever the two caches disagree. Every copy does all of this, so there is no leader to elect.
+ * Commits {@link Correction}s wherever the two caches disagree. At the start, and after an outage
+ * of the store or of Kubernetes, pods may have passed unchecked that no cache has yet. It then
+ * compares everything before it is ready. Every copy does all of this, so there is no leader.
  */
 final class Reconciler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Reconciler.class);
@@ -62,6 +63,13 @@ final class Reconciler implements AutoCloseable {
   private volatile Moment lapsed = Moment.NONE;
   private volatile boolean hasComparedAll;
   private volatile boolean reachesStore = true;
+
+  /** Whether the store has been out of reach since the last complete comparison. */
+  private volatile boolean hasLostStore;
+
+  /** When the last complete comparison began. */
+  private volatile long comparedNanos;
+
   private volatile String activity = "starting";
 
   /**
@@ -90,8 +98,13 @@ final class Reconciler implements AutoCloseable {
     var _ = threads.scheduleWithFixedDelay(this::tick, 0, 1, TimeUnit.SECONDS);
   }
 
-  private boolean isReady() {
+  /** Corrections go on during a repeated comparison, which misses pods that are bound meanwhile. */
+  private boolean mayCorrect() {
     return hasComparedAll && reachesStore && store.cached().isReady();
+  }
+
+  private boolean isReady() {
+    return mayCorrect() && !hasLostStore && !cluster.wasTroubledAfter(comparedNanos);
   }
 
   /** Why the store cannot be relied on at present. */
@@ -132,13 +145,14 @@ final class Reconciler implements AutoCloseable {
 
   /** A copy that has lost the store must leave the reviews to the others. */
   private void checkStore() {
-    boolean hasAnswered = false;
     try {
       store.reconnectIfReplaced();
       Ledger _ = store.current();
-      hasAnswered = true;
-    } finally {
-      reachesStore = hasAnswered;
+      reachesStore = true;
+    } catch (RuntimeException e) {
+      reachesStore = false;
+      hasLostStore = true;
+      throw e;
     }
   }
 
@@ -165,14 +179,19 @@ final class Reconciler implements AutoCloseable {
               .formatted(hold.toSeconds()));
     } else {
       report("comparing the store with the nodes and pods of Kubernetes");
+      long began = System.nanoTime();
       cluster.reflectors().forEach(this::correctAll);
       if (!ledger.isReady()) {
         commitUnlessOutdated(ledger.markReady());
       }
-      hasComparedAll = store.current().isReady();
-      if (hasComparedAll) {
+      if (store.current().isReady()) {
+        comparedNanos = began;
+        hasLostStore = false;
+        hasComparedAll = true;
+      }
+      if (isReady()) {
         LOG.info("ready");
-        activity = "the store has lost data";
+        activity = "the store may have missed changes of Kubernetes";
         sweep();
       }
     }
@@ -221,10 +240,7 @@ final class Reconciler implements AutoCloseable {
   }
 
   private void check(Subject subject) {
-    if (hasComparedAll
-        && differs(store.cached(), cluster.cached(subject))
-        && isReady()
-        && queued.add(subject)) {
+    if (mayCorrect() && differs(store.cached(), cluster.cached(subject)) && queued.add(subject)) {
       threads.execute(() -> {
         queued.remove(subject);
         try {

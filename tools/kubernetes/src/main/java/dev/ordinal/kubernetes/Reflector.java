@@ -28,6 +28,10 @@ final class Reflector<R extends HasMetadata> {
   static final Duration AGE_MAX = Duration.ofSeconds(30);
 
   private static final Duration WATCH = Duration.ofSeconds(10);
+
+  /** An older cache could expire before a new watch has confirmed it, so it is listed again. */
+  private static final Duration RESUMED_AGE_MAX = AGE_MAX.minus(WATCH).minusSeconds(2);
+
   private static final long PAGE_SIZE = 500;
 
   private final Class<? extends Subject> kind;
@@ -61,11 +65,11 @@ final class Reflector<R extends HasMetadata> {
   }
 
   boolean isFresh() {
-    return isRecent(currentNanos);
+    return isWithin(AGE_MAX, currentNanos);
   }
 
-  private static boolean isRecent(long nanos) {
-    return System.nanoTime() - nanos < AGE_MAX.toNanos();
+  private static boolean isWithin(Duration age, long nanos) {
+    return System.nanoTime() - nanos < age.toNanos();
   }
 
   /** Reads all objects from the API server. */
@@ -89,7 +93,8 @@ final class Reflector<R extends HasMetadata> {
 
   /** Follows the objects for the time of one watch. {@code changed} must not block. */
   void followAWhile(Consumer<Observation> changed) throws InterruptedException {
-    if (version.isEmpty() || !(isFresh() || isRecent(listedNanos))) {
+    if (version.isEmpty()
+        || !(isWithin(RESUMED_AGE_MAX, currentNanos) || isWithin(RESUMED_AGE_MAX, listedNanos))) {
       Listing listing = list();
       List.copyOf(cache.keySet()).stream()
           .filter(subject -> !listing.objects().containsKey(subject))

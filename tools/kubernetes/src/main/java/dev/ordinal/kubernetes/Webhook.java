@@ -65,6 +65,10 @@ public final class Webhook implements AutoCloseable {
         "Time until its certificate expires",
         validity::remainingSeconds);
     metrics.gauge("shared.nodes", "Nodes whose pods it checks", cluster::sharedNodes);
+    metrics.gauge(
+        "waiting.readers",
+        "Reviews and corrections that wait for their turn to read the API server",
+        cluster::waitingReaders);
     Reviewer reviewer = new Reviewer(cluster, new Admitter(cluster, store, reconciler, readiness));
     Routes routes = new Routes(reviewer, readiness, options.onlyReports(), metrics);
     reviews =
