@@ -258,6 +258,8 @@ public final class Agent implements AutoCloseable {
         case UNKNOWN -> LOG.atWarn().log("the store does not know this instance; registering anew");
         case DEREGISTERED -> {
           LOG.atWarn().log(Readiness.DEREGISTERED);
+          leftovers.deregistered();
+          spawn(() -> Housekeeping.clean(leftovers::look));
           disownAll();
           return;
         }

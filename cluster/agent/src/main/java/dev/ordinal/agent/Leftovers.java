@@ -16,6 +16,7 @@ final class Leftovers {
   private final ContainerRuntime runtime;
   private final Predicate<String> isRun;
   private final Set<String> found = ConcurrentHashMap.newKeySet();
+  private volatile boolean isDeregistered;
 
   /**
    * @param isRun whether this agent takes care of the task with an ARN
@@ -31,6 +32,19 @@ final class Leftovers {
     kept.removeIf(isRun);
     found.retainAll(kept);
     found.addAll(kept);
+    if (isDeregistered) {
+      for (String task : runtime.ownTasks()) {
+        evict(task);
+      }
+    }
+  }
+
+  /**
+   * Makes each later look evict the tasks of this agent's folder, since no manager will ask for
+   * that any more. The others may belong to another installation that shares the engine.
+   */
+  void deregistered() {
+    isDeregistered = true;
   }
 
   /** Their ARNs, as of the last look. */

@@ -75,6 +75,25 @@ class RewoundStoreTest {
     assertThat(unknown()).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void deregistrationStopsUnknownTasks(boolean hasAgentRestarted) {
+    SimulatedBackup backup = SimulatedBackup.of(cluster);
+    run();
+    backup.restore();
+    if (hasAgentRestarted) {
+      instance.restartAgent();
+      cluster.advance(Duration.ofMinutes(1));
+    }
+    assertThat(unknown()).hasSize(1);
+
+    cluster.call(
+        "DeregisterContainerInstance", Map.of("containerInstance", instance.id(), "force", true));
+    cluster.advance(Duration.ofSeconds(10));
+
+    assertThat(instance.runningTasks()).isEmpty();
+  }
+
   private void stop(String... tasks) {
     assertThat(StopUnknownVerb.stop(cluster.store(), cluster.name(), List.of(tasks))).hasSize(1);
     cluster.advance(Duration.ofSeconds(61));

@@ -233,6 +233,11 @@ public final class SimulatedEngine implements ContainerRuntime {
   }
 
   @Override
+  public Set<String> ownTasks() {
+    return keptTasks();
+  }
+
+  @Override
   public void close() {}
 
   private final class Sandbox implements TaskSandbox {
