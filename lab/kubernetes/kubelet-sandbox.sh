@@ -23,6 +23,14 @@ make_groups() {
   done
 }
 
+# weigh_as_threads NAME COUNT: a group competes for the processors like a single thread, however many it has.
+weigh_as_threads() {
+  local folder
+  for folder in $(group_folders "$1"); do
+    if [[ -e $folder/cpu.shares ]]; then echo $((1024 * $2)) >"$folder/cpu.shares"; fi
+  done
+}
+
 join_groups() {
   local folder
   for folder in $(group_folders "$1"); do echo 0 >"$folder/cgroup.procs"; done

@@ -63,6 +63,8 @@ outside() {
   trap 'exit 143' TERM
   echo "logs: $CLUSTER" >&2
   make_groups "${CLUSTER##*/}"
+  # Otherwise a few busy programs beside the cluster would starve it.
+  weigh_as_threads "${CLUSTER##*/}" 8
   STAGE=enter unshare --net --mount --uts --ipc --pid --kill-child --mount-proc "$self" "$@" <&0 &
   wait $!
 }
