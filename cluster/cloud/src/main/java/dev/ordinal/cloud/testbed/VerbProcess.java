@@ -14,6 +14,7 @@ final class VerbProcess implements AutoCloseable {
   private static final int LOOK_MILLIS = 100;
 
   private final Process process;
+  private final Path log;
   private final Path output;
   private final EndedOnce end;
 
@@ -21,25 +22,26 @@ final class VerbProcess implements AutoCloseable {
    * Starts it.
    *
    * @param command the launcher, the verb and its arguments
-   * @param output the file for its output
+   * @param log the file for its standard error. Its standard output goes to a file beside it
    */
-  VerbProcess(List<String> command, Path output) throws IOException {
+  VerbProcess(List<String> command, Path log) throws IOException {
+    this.log = log;
+    this.output = log.resolveSibling(log.getFileName() + ".out");
     this.process =
         new ProcessBuilder(command)
-            .redirectErrorStream(true)
+            .redirectError(log.toFile())
             .redirectOutput(output.toFile())
             .start();
-    this.output = output;
     this.end = EndedOnce.by(() -> process.destroyForcibly().onExit().join());
   }
 
-  /** Waits for its first line of output, which a program prints when it is ready. */
+  /** Waits for its first line of standard output, which a program prints when it is ready. */
   void awaitReady() throws IOException, InterruptedException {
     while (process.isAlive() && Files.size(output) == 0) {
       TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
     }
     if (!process.isAlive()) {
-      throw new IOException("a program has ended: " + Files.readString(output).strip());
+      throw new IOException("a program has ended: " + Files.readString(log).strip());
     }
   }
 
