@@ -132,8 +132,9 @@ checks.set('an election passes to the next candidate, and an observer sees it', 
   const observer = await client.election('chief').observe();
   const first = client.election('chief').campaign('one');
   await first.wait();
-  const second = client.election('chief').campaign('two');
+  // If the observer's first response holds both candidates, etcd3 takes the last one for the leader, also with etcd.
   await until(() => observer.leader() === 'one');
+  const second = client.election('chief').campaign('two');
   await first.proclaim('still one');
   await until(() => observer.leader() === 'still one');
   await Promise.all([second.wait(), first.resign()]);
