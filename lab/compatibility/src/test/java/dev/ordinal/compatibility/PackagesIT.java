@@ -221,7 +221,8 @@ class PackagesIT {
   private JsonNode compare(String options) throws IOException, InterruptedException {
     String command =
         "./ordinal bench compare --replicas 1 --keys 1000 --warm-up 0 --windows 1 --seconds 1"
-            + " --row-warm-up 0 --trial-seconds 1 --json %s >report.json".formatted(options);
+            + " --row-warm-up 0 --trial-seconds 1 --json %s >report.json".formatted(options)
+            + " || { cat report.json; exit 1; }";
     Program.run(0, Program.of(folder, "bash", "-c", command));
     return JsonMapper.shared().readTree(folder.resolve("report.json"));
   }
