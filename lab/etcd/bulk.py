@@ -90,10 +90,20 @@ def printed(value, *words):
 
 
 def watched(name, start):
-    """The previous values in the first message with events."""
-    with post("watch", create_request=dict(under(name), start_revision=start, prev_kv=True)) as lines:
-        lines.readline()
-        return lines.readline().count(b'"prev_kv"')
+    """The previous values in the first message with events.
+
+    On a busy machine, a replica stalls while it applies the deletion, and ends its watches. A client then watches again.
+    """
+    deadline = time.monotonic() + SECONDS_MAX
+    while True:
+        try:
+            with post("watch", create_request=dict(under(name), start_revision=start, prev_kv=True)) as lines:
+                answer = lines.readline() + lines.readline()
+        except urllib.error.HTTPError as error:
+            answer = error.read()
+        if b"is stalled" not in answer or time.monotonic() > deadline:
+            return answer.count(b'"prev_kv"')
+        time.sleep(1)
 
 
 def many(ordinal, backup):
