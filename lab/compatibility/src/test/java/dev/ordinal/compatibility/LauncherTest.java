@@ -77,6 +77,13 @@ class LauncherTest {
     assertThat(folder.resolve("renewals")).doesNotExist();
   }
 
+  /** A method that was recorded at tier 1 would never be optimised in a later replica. */
+  @Test
+  void theReplicaOfTheTrainingRecordsAtTierTwo() throws Exception {
+    assertThat(shell("mkdir server.server; ORDINAL_LEARN=$PWD bash ordinal server"))
+        .containsSubsequence("AOTMode=record", "TieredStopAtLevel=2");
+  }
+
   @Test
   void theRenewalGetsTheCallersJdkButNotItsOptionsOrOpenFiles() throws Exception {
     Program.script(folder.resolve("config/learn"), "env >renewals; echo inherited >&7");

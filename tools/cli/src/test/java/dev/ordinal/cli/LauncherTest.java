@@ -63,16 +63,6 @@ class LauncherTest {
     assertThat(run("server", "ORDINAL_BRIEF=1")).doesNotContain("ProfileDelayFactor");
   }
 
-  /** A method that was recorded at tier 1 would never be optimised in a later replica. */
-  @Test
-  void theReplicaOfTheTrainingRecordsAtTierTwo() throws Exception {
-    Files.writeString(java.resolve("bin/java"), "#!/bin/sh\necho \"$*\"\n");
-    Files.createDirectory(java.resolve("server.server"));
-
-    assertThat(run("server", "ORDINAL_LEARN=" + java))
-        .containsSubsequence("AOTMode=record", "TieredStopAtLevel=2");
-  }
-
   @Test
   void aSubmissionStartsAsACommandAndTheSchedulerAsAServer() throws Exception {
     Files.writeString(java.resolve("bin/java"), "#!/bin/sh\necho \"$*\"\n");
