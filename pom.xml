@@ -55,73 +55,67 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
 
-    <grpc.version>1.85.1</grpc.version>
-    <!-- The newest generator whose executable is published; its code runs on the newer runtime. -->
-    <grpc.generator.version>1.83.1</grpc.generator.version>
-    <protobuf.version>4.36.2</protobuf.version>
-    <guava.version>33.6.0-jre</guava.version>
-    <gson.version>2.14.0</gson.version>
-    <netty.version>4.2.18.Final</netty.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
+    <grpc.version>1.86.0</grpc.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <guava.version>33.8.0-jre</guava.version>
+    <gson.version>2.15.0</gson.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <caffeine.version>3.3.1</caffeine.version>
-    <nimbus.version>10.10</nimbus.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <nimbus.version>10.11.2</nimbus.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>3.2.4</jackson.version>
-    <snakeyaml.version>3.0.1</snakeyaml.version>
-    <hppc.version>0.10.0</hppc.version>
+    <jackson.version>3.3.1</jackson.version>
+    <snakeyaml.version>3.2</snakeyaml.version>
+    <hppc.version>0.13.0</hppc.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.10</logback.version>
     <cron-utils.version>9.2.1</cron-utils.version>
-    <record-builder.version>49</record-builder.version>
-    <fastcsv.version>4.4.0</fastcsv.version>
-    <zookeeper.version>3.9.6</zookeeper.version>
-    <postgresql.version>42.7.13</postgresql.version>
+    <record-builder.version>53</record-builder.version>
+    <fastcsv.version>4.4.1</fastcsv.version>
+    <zookeeper.version>3.10.0</zookeeper.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <valkey.version>5.5.0</valkey.version>
     <jctools.version>4.0.7</jctools.version>
-    <lz4.version>1.14.1</lz4.version>
+    <lz4.version>1.17.1</lz4.version>
     <pcollections.version>5.0.0</pcollections.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <dockerjava.version>3.7.1</dockerjava.version>
     <!-- The versions that docker-java asks for have security advisories. -->
-    <jackson2.version>2.22.4</jackson2.version>
-    <httpclient.version>5.6.5</httpclient.version>
+    <jackson2.version>2.23.1</jackson2.version>
+    <httpclient.version>5.7</httpclient.version>
     <fabric8.version>8.0.0</fabric8.version>
-    <jline.version>3.30.6</jline.version>
+    <jline.version>4.7.1</jline.version>
     <!-- The newest whose parts are all published. -->
     <awssdk.version>2.59.7</awssdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <commonscompress.version>1.28.0</commonscompress.version>
-    <zstd.version>1.5.7-28</zstd.version>
-    <immutables.version>2.10.1</immutables.version>
-    <re2j.version>1.8</re2j.version>
-    <japicmp.version>0.27.0</japicmp.version>
+    <zstd.version>1.6.0-3</zstd.version>
+    <immutables.version>2.12.3</immutables.version>
+    <re2j.version>1.9</re2j.version>
+    <japicmp.version>1.1.0</japicmp.version>
     <jmh.version>1.37</jmh.version>
     <uplot.version>1.6.30</uplot.version>
     <preact.version>10.28.0</preact.version>
-    <selenium.version>4.53.0</selenium.version>
-    <axe.version>4.10.1</axe.version>
+    <selenium.version>4.55.0</selenium.version>
+    <axe.version>4.14.1</axe.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <errorprone.version>2.50.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <archunit.version>1.5.0</archunit.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <archunit.version>1.5.1</archunit.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <testcontainers.version>2.0.5</testcontainers.version>
-    <surefire.version>3.6.1</surefire.version>
+    <surefire.version>3.7.0</surefire.version>
     <jacoco.version>0.8.16</jacoco.version>
-    <checkstyle.version>12.3.1</checkstyle.version>
+    <checkstyle.version>14.6.0</checkstyle.version>
     <googlejavaformat.version>2.0.0</googlejavaformat.version>
 
     <!-- The libraries that only `webhook` needs. The packages have them in a folder that no other program has on its class path. -->
     <kubernetes.groups>io.fabric8,tools.jackson.dataformat</kubernetes.groups>
     <kubernetes.artifacts>netty-tcnative-classes,netty-tcnative-boringssl-static</kubernetes.artifacts>
-
-    <!-- The javac of lab/test-support leaves an AOT cache for those that follow. Without it they only start slower. -->
-    <javac.cache>${maven.multiModuleProjectDirectory}/lab/test-support/target/javac.aot</javac.cache>
-    <javac.sharing>-XX:AOTCache=${javac.cache}</javac.sharing>
 
     <!-- Most test JVMs end before the optimising compiler has paid for itself. Modules with long computations choose level 4. -->
     <integration.jit>1</integration.jit>
@@ -544,16 +538,16 @@
         <artifactId>valkey-java</artifactId>
         <version>${valkey.version}</version>
       </dependency>
-      <!-- What a server of ZooKeeper needs and does not bring, in the versions that it is built with. -->
+      <!-- What a server of ZooKeeper needs and does not bring. -->
       <dependency>
         <groupId>io.dropwizard.metrics</groupId>
         <artifactId>metrics-core</artifactId>
-        <version>4.1.12.1</version>
+        <version>4.2.40</version>
       </dependency>
       <dependency>
         <groupId>org.xerial.snappy</groupId>
         <artifactId>snappy-java</artifactId>
-        <version>1.1.10.5</version>
+        <version>1.1.10.13</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>
@@ -594,12 +588,12 @@
       <dependency>
         <groupId>commons-io</groupId>
         <artifactId>commons-io</artifactId>
-        <version>2.21.0</version>
+        <version>2.22.0</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>
-        <version>3.19.0</version>
+        <version>3.22.0</version>
       </dependency>
       <dependency>
         <groupId>com.github.docker-java</groupId>
@@ -783,24 +777,24 @@
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.4.0</version>
-        </plugin>
-        <plugin>
-          <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.0</version>
         </plugin>
         <plugin>
+          <artifactId>maven-jar-plugin</artifactId>
+          <version>3.5.1</version>
+        </plugin>
+        <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.10.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.3</version>
+          <version>5.1.14</version>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
@@ -832,12 +826,6 @@
               <!-- No `path`: the manifests of libraries, such as cron-utils, name jars that Maven keeps elsewhere. -->
               <arg>-Xlint:all,-processing,-serial,-path</arg>
               <arg>-Werror</arg>
-              <!-- For a javac in a process of its own, as under a Maven on an older JDK: it ends before a better compiler pays. -->
-              <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <arg>-J-XX:+UseSerialGC</arg>
-              <arg>-J-Xms256m</arg>
-              <arg>-J${javac.sharing}</arg>
-              <arg>-J-Xlog:disable</arg>
             </compilerArgs>
           </configuration>
           <executions>
@@ -859,7 +847,7 @@
           <!-- Lists the libraries of a package. One whose POM names none of these licences fails the build: see packaging/README.md. -->
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>license-maven-plugin</artifactId>
-          <version>2.7.1</version>
+          <version>2.11.1</version>
           <executions>
             <execution>
               <id>libraries</id>
@@ -943,58 +931,6 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
-    </profile>
-    <profile>
-      <!-- Maven may itself run on an older JDK: it then finds an installed JDK 25. -->
-      <id>toolchain</id>
-      <activation>
-        <jdk>(,25)</jdk>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <!-- The toolchains plugin would only advise editing toolchains.xml. -->
-            <artifactId>maven-antrun-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>require-jdk</id>
-                <inherited>false</inherited>
-                <phase>validate</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <target>
-                    <exec executable="bash" outputproperty="jdk" resultproperty="code">
-                      <arg value="${project.basedir}/packaging/scripts/find-jdk"/>
-                      <arg value="25"/>
-                    </exec>
-                    <fail message="Install a JDK 25, such as Eclipse Temurin 25, and set JAVA_HOME to its folder.">
-                      <condition>
-                        <isfailure code="${code}"/>
-                      </condition>
-                    </fail>
-                  </target>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-toolchains-plugin</artifactId>
-            <version>3.3.0</version>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>select-jdk-toolchain</goal>
-                </goals>
-                <configuration>
-                  <version>[25,)</version>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <profile>
       <!-- The shaded client, the archives and the Debian package. -->
@@ -1114,7 +1050,7 @@
         <plugins>
           <plugin>
             <artifactId>maven-enforcer-plugin</artifactId>
-            <version>3.7.0</version>
+            <version>3.8.0</version>
             <executions>
               <execution>
                 <id>enforce</id>
@@ -1124,8 +1060,13 @@
                 <configuration>
                   <rules>
                     <requireMavenVersion>
-                      <version>[3.8.7,)</version>
+                      <version>[3.10,)</version>
+                      <message>Ordinal needs Apache Maven 3.10 or newer, and this is ${maven.version}.</message>
                     </requireMavenVersion>
+                    <requireJavaVersion>
+                      <version>[25,)</version>
+                      <message>Maven runs on Java ${java.version}. Install a JDK 25, such as Eclipse Temurin 25, and set JAVA_HOME to its folder.</message>
+                    </requireJavaVersion>
                     <dependencyConvergence/>
                     <banDuplicatePomDependencyVersions/>
                   </rules>

@@ -45,15 +45,15 @@
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
-          <protocVersion>${protobuf.version}</protocVersion>
-          <binaryMavenPlugins>
-            <binaryMavenPlugin>
+          <protoc>${protobuf.version}</protoc>
+          <plugins>
+            <plugin kind="binary-maven">
               <groupId>io.grpc</groupId>
               <artifactId>protoc-gen-grpc-java</artifactId>
-              <version>${grpc.generator.version}</version>
+              <version>${grpc.version}</version>
               <options>@generated=omit</options>
-            </binaryMavenPlugin>
-          </binaryMavenPlugins>
+            </plugin>
+          </plugins>
         </configuration>
         <executions>
           <execution>
@@ -69,7 +69,7 @@
             </goals>
             <configuration>
               <javaEnabled>false</javaEnabled>
-              <binaryMavenPlugins combine.self="override"/>
+              <plugins combine.self="override"/>
               <incrementalCompilation>false</incrementalCompilation>
               <outputDescriptorFile>${project.build.directory}/ordinal.protoset</outputDescriptorFile>
               <outputDescriptorIncludeSourceInfo>true</outputDescriptorIncludeSourceInfo>
@@ -84,11 +84,6 @@
           <showWarnings>false</showWarnings>
           <compilerArgs combine.self="override">
             <arg>-Xlint:none</arg>
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <arg>-J-XX:+UseSerialGC</arg>
-            <!-- What survives a collection is a syntax tree that javac keeps to its end. -->
-            <arg>-J-Xms1g</arg>
-            <arg>-J-XX:MaxTenuringThreshold=0</arg>
           </compilerArgs>
           <annotationProcessorPaths combine.self="override"/>
         </configuration>

@@ -10,7 +10,7 @@ permissions:
 
 jobs:
   release:
-    # This image has Maven, Helm and a running Docker engine.
+    # This image has an older Maven, Helm and a running Docker engine.
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
@@ -21,6 +21,8 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - name: Install Maven
+        run: .ci/find-maven "$RUNNER_TEMP/maven" >>"$GITHUB_PATH"
       - name: Make the release
         env:
           ORDINAL_BASE: debian:12-slim

@@ -12,11 +12,6 @@
   <name>Ordinal: RocksDB</name>
   <description>What consensus and the journal both know of RocksDB's files and errors</description>
 
-  <properties>
-    <!-- Compiled beside lab/test-support, whose AOT cache may be half written. -->
-    <javac.sharing>-Xshare:auto</javac.sharing>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.rocksdb</groupId>

@@ -15,7 +15,6 @@
   <properties>
     <!-- The tests of the client are compiled for Java 17. -->
     <maven.compiler.release>17</maven.compiler.release>
-    <javac.sharing>-XX:AOTCacheOutput=${javac.cache}</javac.sharing>
   </properties>
 
   <dependencies>
