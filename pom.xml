@@ -84,7 +84,8 @@
     <dockerjava.version>3.7.1</dockerjava.version>
     <!-- The versions that docker-java asks for have security advisories. -->
     <jackson2.version>2.23.1</jackson2.version>
-    <httpclient.version>5.7</httpclient.version>
+    <!-- 5.7 lacks a constructor that docker-java calls. -->
+    <httpclient.version>5.6.6</httpclient.version>
     <fabric8.version>8.0.0</fabric8.version>
     <jline.version>4.7.1</jline.version>
     <!-- The newest whose parts are all published. -->

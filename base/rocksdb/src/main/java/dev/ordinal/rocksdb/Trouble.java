@@ -22,8 +22,8 @@ public enum Trouble {
   REFUSED;
 
   /**
-   * The format of all tables that this program writes, and the newest that it reads. A later
-   * RocksDB would write a later one by default, and its files could not be taken back.
+   * The format of all tables that this program writes. RocksDB's default may be newer, and a
+   * released version could not read such files after a rollback.
    */
   public static final int TABLE_FORMAT = 7;
 

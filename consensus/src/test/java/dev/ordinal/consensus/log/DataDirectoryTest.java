@@ -98,7 +98,7 @@ class DataDirectoryTest {
     }
     byte[] bytes = Files.readAllBytes(table);
     assertThat(bytes[bytes.length - 12]).isEqualTo((byte) Trouble.TABLE_FORMAT);
-    bytes[bytes.length - 12]++;
+    bytes[bytes.length - 12] = 14; // RocksDB does not know this format yet.
     Files.write(table, bytes);
     refused(Reason.OTHER_FORMAT, () -> RocksLog.open(dir), "use the program that wrote it");
   }

@@ -175,13 +175,13 @@ class StateDirectoryTest {
   void aTableOfANewerFormatIsNotDamaged() throws IOException {
     Path dir = formatted();
     for (Path table : files(dir, ".sst")) {
-      assertThat(formatOf(table, Trouble.TABLE_FORMAT + 1)).isEqualTo(Trouble.TABLE_FORMAT);
+      assertThat(formatOf(table, 14)).isEqualTo(Trouble.TABLE_FORMAT);
     }
     assertRefused(
         StateRefused.Reason.NEWER_FORMAT,
         () -> open(dir, RandomSlots.OWNER),
         "use the program that wrote it",
-        "format_version 8");
+        "format_version 14");
   }
 
   @Test
