@@ -1,6 +1,7 @@
 package dev.ordinal.client;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -75,7 +76,7 @@ final class MachineChoice {
       search.planOn(best.get(0).position());
       chosen.add(best.stream().map(each -> machines.key(each.position())).toList());
     }
-    return chosen;
+    return Collections.unmodifiableList(chosen);
   }
 
   /** Whether one of {@code tasks} fits on one of the machines {@code keys}, or could reserve it. */

@@ -172,6 +172,7 @@ final class OperationCodec {
     }
   }
 
+  @SuppressWarnings("IfChainToSwitch") // Java 17 has no patterns in a switch.
   private static void writeOnPool(WireWriter out, PutVariant variant) {
     int begun;
     if (variant instanceof PutVariant.CreatePool create) {

@@ -20,6 +20,7 @@ import dev.ordinal.proto.store.v1.Record;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -133,7 +134,7 @@ final class RecordDecoder {
     }
     var all = new ArrayList<>(before);
     all.add(next);
-    return all;
+    return Collections.unmodifiableList(all);
   }
 
   private <T extends MessageLite> T message(Parser<T> parser) throws IOException {

@@ -120,6 +120,7 @@ final class StoreAccess implements AccessEntries {
         .setPrefix(prefix == null ? ByteString.EMPTY : prefix.bytes());
   }
 
+  @SuppressWarnings("IfChainToSwitch") // Java 17 has no patterns in a switch.
   private static dev.ordinal.proto.admin.v1.AccessRule message(AccessEntry rule) {
     var message = dev.ordinal.proto.admin.v1.AccessRule.newBuilder();
     if (rule instanceof AccessRule.Grant grant) {

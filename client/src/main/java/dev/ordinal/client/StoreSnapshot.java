@@ -311,6 +311,7 @@ final class StoreSnapshot implements Snapshot {
     return request.toBuilder().setAt(pin.order().value()).setHistory(pin.history().value()).build();
   }
 
+  @SuppressWarnings("IfChainToSwitch") // Java 17 has no patterns in a switch.
   private ReadRequest asAsked(ReadRequest request) {
     ReadRequest.Builder asked = request.toBuilder();
     if (consistency instanceof Consistency.At at) {

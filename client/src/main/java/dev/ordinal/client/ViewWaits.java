@@ -67,6 +67,7 @@ final class ViewWaits<V> {
   }
 
   /** A future that is cancelled or times out is removed, because its order ID may never come. */
+  @SuppressWarnings("UndefinedEquals") // A CompletableFuture equals only itself.
   private void add(OrderId order, CompletableFuture<V> wait) {
     waiting.computeIfAbsent(order, key -> new LinkedHashSet<>()).add(wait);
     var unused =

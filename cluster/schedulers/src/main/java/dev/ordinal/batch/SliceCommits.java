@@ -13,6 +13,7 @@ import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +81,7 @@ final class SliceCommits {
         changes.stream(),
         round.finish().stream(),
         (change, result) -> results.put(change.before.id(), result));
-    return results;
+    return Collections.unmodifiableMap(results);
   }
 
   private WorkItem failing(Slice before, RuntimeException cause) {

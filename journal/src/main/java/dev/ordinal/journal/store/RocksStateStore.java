@@ -41,6 +41,7 @@ public final class RocksStateStore extends RowStateStore {
   }
 
   /** As above, but {@code between} wraps the database, for example to inject disk faults. */
+  @SuppressWarnings("MustBeClosedChecker") // The store owns the arena, and closes it.
   public static RocksStateStore open(
       Path dir, StateOwner owner, StateMemory memory, UnaryOperator<StateDatabase> between) {
     RocksDatabase files = StateDirectory.open(dir, owner, memory);

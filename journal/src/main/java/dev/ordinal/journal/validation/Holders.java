@@ -4,6 +4,7 @@ import dev.ordinal.journal.outcome.Placement;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -88,7 +89,7 @@ final class Holders {
         named.add(row);
       }
     }
-    return named;
+    return Collections.unmodifiableList(named);
   }
 
   private boolean isWrittenWith(Key row, Key pool) {

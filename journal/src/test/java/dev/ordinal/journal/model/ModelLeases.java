@@ -128,7 +128,8 @@ public final class ModelLeases {
         alive.values().stream()
             .filter(lease -> lease.deadline != null && lease.deadline <= clock)
             .sorted(
-                Comparator.<ModelLease>comparingLong(lease -> lease.deadline)
+                Comparator.<ModelLease>comparingLong(
+                        lease -> Objects.requireNonNull(lease.deadline))
                     .thenComparingLong(lease -> lease.id))
             .limit(endsMax)
             .toList();

@@ -25,7 +25,7 @@ final class PoolMutantsTest {
   @Test
   void anAllocationThatIsFreedTwiceIsCaught() {
     UnaryOperator<List<Allocation>> twice =
-        held -> Stream.concat(held.stream(), held.stream()).toList();
+        held -> Stream.of(held, held).flatMap(List::stream).toList();
 
     SEARCH.assertBreaks(Check.POOLS, 58, runs(twice, twice));
   }

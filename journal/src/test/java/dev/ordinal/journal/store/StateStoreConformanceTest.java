@@ -196,7 +196,8 @@ class StateStoreConformanceTest {
       assertThat(disk.collectedThrough()).isEqualTo(memory.collectedThrough());
       for (int i = 0; i < 20; i++) {
         Key key = slots.key();
-        long order = Math.max(order(), order());
+        long drawn = order();
+        long order = Math.max(drawn, order());
         assertThat(disk.get(key, order)).isEqualTo(memory.get(key, order));
         assertThat(disk.latest(key)).isEqualTo(memory.latest(key));
         assertThat(disk.header(key)).isEqualTo(memory.header(key));

@@ -121,7 +121,7 @@ class CloudWatchLogsIT {
                 "'logGroupName': 'app', 'limit': " + limit,
                 "nextToken",
                 "message"))
-        .isEqualTo(Stream.concat(LINES.stream(), LINES.stream()).toList());
+        .isEqualTo(Stream.of(LINES, LINES).flatMap(List::stream).toList());
   }
 
   @Test

@@ -27,6 +27,7 @@ import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.journal.transaction.Value;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,7 +125,7 @@ final class LoggedSchedulers implements Runnable {
         placed.add(new Binding(node, task));
       }
     }
-    return placed;
+    return Collections.unmodifiableList(placed);
   }
 
   private static Key pool(int node) {

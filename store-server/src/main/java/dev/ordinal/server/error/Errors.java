@@ -29,6 +29,7 @@ import dev.ordinal.proto.store.v1.Overloaded;
 import dev.ordinal.proto.store.v1.Retained;
 import dev.ordinal.proto.store.v1.Violation;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
@@ -453,7 +454,7 @@ public final class Errors {
                 : withoutKeys(told));
       }
     }
-    return fitting;
+    return Collections.unmodifiableList(fitting);
   }
 
   private static dev.ordinal.proto.store.v1.Refusal withoutKeys(

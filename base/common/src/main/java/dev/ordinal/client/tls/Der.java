@@ -6,6 +6,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 
 /** One ASN.1 value in DER (X.690). The JDK has no public API for it. */
@@ -42,7 +43,7 @@ final class Der {
     } catch (BufferUnderflowException malformed) {
       return List.of();
     }
-    return values;
+    return Collections.unmodifiableList(values);
   }
 
   private static int length(ByteBuffer in) {

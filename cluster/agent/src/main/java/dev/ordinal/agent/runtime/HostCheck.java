@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -149,7 +150,7 @@ public final class HostCheck {
           "containers find no outside names, because no DNS server is set;"
               + " name one in /etc/resolv.conf, or under dns in /etc/docker/daemon.json");
     }
-    return defects;
+    return Collections.unmodifiableList(defects);
   }
 
   private static Optional<String> ofMetadata(ContainerProbe probe, Metadata metadata)

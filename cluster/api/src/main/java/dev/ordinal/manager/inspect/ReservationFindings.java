@@ -19,6 +19,7 @@ import dev.ordinal.manager.waiting.Objection;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.WaitWords;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -151,6 +152,6 @@ public record ReservationFindings(Catalog catalog, String cluster) {
       sentences.addAll(Objection.sentences(rules.apply(new Objections(catalog, cluster))));
       sentences.add("See 'ordinal cluster shares'.");
     }
-    return sentences;
+    return Collections.unmodifiableList(sentences);
   }
 }

@@ -14,6 +14,7 @@ import dev.ordinal.manager.share.Charge;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.share.SharingPolicy;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -53,7 +54,7 @@ public final class QuotaGuards {
       requireCeiling(cluster, new Charge(share, total), policy, group);
       additions.addAll(Charges.add(cluster, new Charge(share, total)));
     });
-    return additions;
+    return Collections.unmodifiableList(additions);
   }
 
   /** Makes the store refuse {@code group} if the charge would exceed its share's ceiling. */

@@ -9,6 +9,7 @@ import dev.ordinal.client.Transaction;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.Moment;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -80,14 +81,15 @@ public record ArchiveTrimmer(Clusters store) {
     long excess = Archive.size(store.current(), ArchiveKeys.BYTES) - bytesMax;
     List<Key> keys = new ArrayList<>();
     if (kinds.equals(Bundle.Kind.OUTCOMES) && !oldest(Bundle.Kind.DETAILS, 1).isEmpty()) {
-      return keys; // Another program has just archived details, which go first.
+      // Another program has just archived details, which go first.
+      return Collections.unmodifiableList(keys);
     }
     while (excess > 0 && oldest.hasNext()) {
       Row row = oldest.next();
       keys.add(row.key());
       excess -= read(row).mapToLong(Bundle::bytes).sum();
     }
-    return keys;
+    return Collections.unmodifiableList(keys);
   }
 
   /** Returns up to {@code count} bundles of these kinds, the oldest first. */

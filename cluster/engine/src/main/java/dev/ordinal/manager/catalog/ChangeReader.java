@@ -15,6 +15,7 @@ import dev.ordinal.manager.model.ServiceChange;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.UnplacedTask;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -111,7 +112,7 @@ final class ChangeReader implements Subscription.Handler {
       ManagedService old = service(before, name).orElse(null);
       service(after, name).ifPresent(service -> changes.add(new ServiceChange(old, service)));
     }
-    return changes;
+    return Collections.unmodifiableList(changes);
   }
 
   private static Optional<ManagedService> service(Catalog seen, List<String> name) {

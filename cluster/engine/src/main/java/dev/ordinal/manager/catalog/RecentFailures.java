@@ -6,6 +6,7 @@ import dev.ordinal.manager.attempt.EndCause;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -67,7 +68,7 @@ public final class RecentFailures {
     known.stream()
         .takeWhile(each -> now.millis() - each.millis < REMEMBERED_MILLIS)
         .forEach(each -> counts.merge(each.instance, each.weight, Integer::sum));
-    return counts;
+    return Collections.unmodifiableMap(counts);
   }
 
   /** Returns whether these tasks keep failing, and none of them runs well. */

@@ -61,17 +61,23 @@ public enum ClusterRight {
    * @throws IllegalArgumentException if no name can match it
    */
   public String prefix(String pattern) {
-    if (this == USE_PRECEDENCE) {
-      return path(Integer.toString(Precedence.parse(pattern)));
-    } else if (this == TEAM) {
-      return path(Team.parse(pattern).toString());
-    } else if (this == SCHEDULE) {
-      if (!pattern.matches("[\\w-]+/[\\w-]+")) {
-        throw new IllegalArgumentException(
-            "%s takes CLUSTER/NAME, such as default/mine, not '%s'".formatted(option(), pattern));
-      }
-      return path(pattern);
+    return switch (this) {
+      case USE_PRECEDENCE -> path(Integer.toString(Precedence.parse(pattern)));
+      case TEAM -> path(Team.parse(pattern).toString());
+      case SCHEDULE -> schedulePrefix(pattern);
+      default -> namePrefix(pattern);
+    };
+  }
+
+  private String schedulePrefix(String pattern) {
+    if (!pattern.matches("[\\w-]+/[\\w-]+")) {
+      throw new IllegalArgumentException(
+          "%s takes CLUSTER/NAME, such as default/mine, not '%s'".formatted(option(), pattern));
     }
+    return path(pattern);
+  }
+
+  private String namePrefix(String pattern) {
     boolean isSecret = this == USE_SECRET;
     String name = isSecret ? pattern.replaceFirst("^/+", "") : pattern;
     String form = isSecret ? "(?!arn:)[^*]*[^/]" : "[\\w-]*[\\w*-]";

@@ -12,6 +12,7 @@ import dev.ordinal.scheduler.chain.Obstacle;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -94,7 +95,7 @@ public final class WaitWords {
     if (hasOnlyPlainProcesses(none)) {
       sentences.add(NEEDS_CONTAINERS);
     }
-    return sentences;
+    return Collections.unmodifiableList(sentences);
   }
 
   private static List<String> neverFits(WaitReason.NoPlace none) {

@@ -10,6 +10,7 @@ import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Planner;
 import dev.ordinal.scheduler.chain.Rules;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -56,7 +57,7 @@ public final class JobPlanner {
         members.add(new NodeChoice(task, places));
       }
     }
-    return members;
+    return Collections.unmodifiableList(members);
   }
 
   private Placement placement(PendingTask task, Need need, Instance instance) {

@@ -8,6 +8,7 @@ import dev.ordinal.consensus.core.Observation;
 import dev.ordinal.consensus.core.ReplicaView.Role;
 import dev.ordinal.consensus.core.RequestAnswer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -67,7 +68,7 @@ public final class Coverage {
     for (Class<?> kind : type.getPermittedSubclasses()) {
       kinds.addAll(kinds(kind));
     }
-    return kinds;
+    return Collections.unmodifiableSet(kinds);
   }
 
   /**

@@ -29,6 +29,7 @@ import dev.ordinal.server.etcd.kv.EtcdKeys;
 import dev.ordinal.server.outbound.TrafficClass;
 import io.grpc.ServerMethodDefinition;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
@@ -38,8 +39,7 @@ public final class EtcdLeases {
   /** etcd raises a shorter time to live to this, so that a lease outlasts an election. */
   private static final long SECONDS_MIN = 2;
 
-  private static final long SECONDS_MAX =
-      TimeUnit.MILLISECONDS.toSeconds(Limits.LONG_TTL_MILLIS_MAX);
+  private static final long SECONDS_MAX = Duration.ofMillis(Limits.LONG_TTL_MILLIS_MAX).toSeconds();
 
   private final EtcdBackend backend;
   private final StoreApi store;

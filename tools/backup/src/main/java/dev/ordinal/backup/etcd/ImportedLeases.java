@@ -10,6 +10,7 @@ import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.journal.transaction.Ownership;
 import dev.ordinal.journal.validation.LeaseView;
 import dev.ordinal.proto.backup.v1.LeaseList;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -53,7 +54,7 @@ final class ImportedLeases {
     if (millis > Limits.LONG_TTL_MILLIS_MAX) {
       throw Kind.REFUSED.of(
           "lease %x was granted for %d s, and Ordinal allows %d s: give its keys a shorter lease",
-          id, seconds, TimeUnit.MILLISECONDS.toSeconds(Limits.LONG_TTL_MILLIS_MAX));
+          id, seconds, Duration.ofMillis(Limits.LONG_TTL_MILLIS_MAX).toSeconds());
     }
     byId.put(id, new Attached());
     if (byId.size() > LeaseBounds.LEASES_MAX) {

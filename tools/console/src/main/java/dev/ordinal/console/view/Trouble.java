@@ -5,6 +5,7 @@ import dev.ordinal.client.ReplicaHealth;
 import dev.ordinal.client.StoreSpace;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,7 @@ public record Trouble(Severity severity, String title, String advice, @Nullable 
         .flatMap(ReplicaHealth::lastBackup)
         .flatMap(backup -> ofBackup(backup, sample.millis()))
         .ifPresent(found::add);
-    return found;
+    return Collections.unmodifiableList(found);
   }
 
   private static Optional<Trouble> ofReplica(ReplicaLine replica, long order) {

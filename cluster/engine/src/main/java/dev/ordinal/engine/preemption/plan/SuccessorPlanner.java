@@ -147,7 +147,7 @@ public final class SuccessorPlanner {
       }
       slots.add(offer.next());
     }
-    return slots;
+    return Collections.unmodifiableList(slots);
   }
 
   private Instance cleared(InstanceAllocations host, PendingTasks successor, Reservations others) {
