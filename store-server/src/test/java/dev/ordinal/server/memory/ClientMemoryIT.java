@@ -90,13 +90,16 @@ class ClientMemoryIT {
     return call;
   }
 
+  /** The requests arrive in turn. Interleaved ones would be refused while they are partial. */
   @Test
   void aConnectionThatHoldsTooManyUnfinishedCallsIsClosed() {
     long before = ledger().shed();
     CommitRequest large = commit(transaction(put("large", "v".repeat(MIB / 4))));
     ManagedChannel client = client();
-    for (int i = 0; i < 240; i++) {
+    for (int i = 1; i <= 240 && ledger().shed() == before; i++) {
+      long held = (long) MIB / 4 * i;
       begin(client, StoreGrpc.getCommitMethod()).sendMessage(large);
+      await().until(() -> ledger().shed() > before || ledger().heapBytes() >= held);
     }
     await().until(() -> ledger().shed() > before);
   }
