@@ -36,20 +36,15 @@
     </pathconvert>
   </target>
 
-  <!-- The formatter parses with the compiler of its own JVM. So it runs on the JDK 25, whatever Maven runs on. -->
   <target name="format" if="files">
     <echo file="${out}/files" message="${files}"/>
-    <exec executable="bash" outputproperty="jdk" logError="true" failonerror="true">
-      <arg value="${root}/packaging/scripts/find-jdk"/>
-      <arg value="25"/>
-    </exec>
     <pathconvert property="formatter">
       <restrict>
         <path refid="maven.plugin.classpath"/>
         <name name="*google-java-format*"/>
       </restrict>
     </pathconvert>
-    <java jar="${formatter}" fork="true" jvm="${jdk}/bin/java" dir="${root}" outputproperty="findings" resultproperty="code">
+    <java jar="${formatter}" fork="true" jvm="${java.home}/bin/java" dir="${root}" outputproperty="findings" resultproperty="code">
       <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn256m -Xmx1g"/>
       <arg value="--skip-reflowing-long-strings"/>
       <arg if:set="reformat" value="--replace"/>
