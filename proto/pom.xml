@@ -45,7 +45,8 @@
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
-          <protoc>${protobuf.version}</protoc>
+          <!-- Generated code refuses an older runtime, and programs may not choose theirs: Spring Boot 4.2 sets this one. -->
+          <protoc>4.36.2</protoc>
           <plugins>
             <plugin kind="binary-maven">
               <groupId>io.grpc</groupId>
