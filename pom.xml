@@ -899,6 +899,34 @@
         </plugin>
       </plugins>
     </pluginManagement>
+    <plugins>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <executions>
+          <execution>
+            <!-- Not in the profile `checks`, because the manual's commands turn that off. -->
+            <id>require-versions</id>
+            <inherited>false</inherited>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>Ordinal needs Apache Maven 3.10 or newer, and this is ${maven.version}.</message>
+                </requireMavenVersion>
+                <requireJavaVersion>
+                  <version>[25,)</version>
+                  <message>Maven runs on Java ${java.version}. Install a JDK 25, such as Eclipse Temurin 25, and set JAVA_HOME to its folder.</message>
+                </requireJavaVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 
   <profiles>
@@ -1051,7 +1079,6 @@
         <plugins>
           <plugin>
             <artifactId>maven-enforcer-plugin</artifactId>
-            <version>3.8.0</version>
             <executions>
               <execution>
                 <id>enforce</id>
@@ -1060,14 +1087,6 @@
                 </goals>
                 <configuration>
                   <rules>
-                    <requireMavenVersion>
-                      <version>[3.10,)</version>
-                      <message>Ordinal needs Apache Maven 3.10 or newer, and this is ${maven.version}.</message>
-                    </requireMavenVersion>
-                    <requireJavaVersion>
-                      <version>[25,)</version>
-                      <message>Maven runs on Java ${java.version}. Install a JDK 25, such as Eclipse Temurin 25, and set JAVA_HOME to its folder.</message>
-                    </requireJavaVersion>
                     <dependencyConvergence/>
                     <banDuplicatePomDependencyVersions/>
                   </rules>

@@ -11,7 +11,7 @@
   <artifactId>ordinal-store</artifactId>
   <packaging>pom</packaging>
   <name>Ordinal: archive of the store</name>
-  <description>The server, the command line, backup and the demo, without the cluster manager</description>
+  <description>The server, the command line, the console, backup, the webhook and the demo, without the cluster manager</description>
 
   <properties>
     <package.version>${project.version}</package.version>
