@@ -86,7 +86,8 @@ class ReleaseFolderIT {
   @Test
   void itHasThePagesThatTheProgramsName() throws Exception {
     assertThat(shell(release, "tar -tzf ordinal-manual-*.tar.gz"))
-        .contains("/docs/README.md", "/docs/reference/cli.md", "/docs/images/", "/examples/");
+        .contains("/docs/README.md", "/docs/reference/cli.md", "/docs/images/", "/examples/")
+        .containsPattern("/consensus/transcripts/.+[.]txt");
   }
 
   @Test
