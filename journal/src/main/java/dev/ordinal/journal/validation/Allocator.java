@@ -148,6 +148,10 @@ final class Allocator {
     return false;
   }
 
+  /**
+   * Adds an allocation to {@link #made} if this pass accepts the candidate. A candidate that is
+   * merely skipped gives no refusal, because the next one may be accepted.
+   */
   private @Nullable Refusal tryCandidate(Write last, Amounts amounts, Pass pass) {
     Key key = last.key();
     ResourcePool pool = PoolWrites.poolIn(last.state());

@@ -72,9 +72,9 @@ public record DiskClaims(Decisions decisions, Proposals proposals) implements In
 
   /**
    * Whether the disk has the log of {@code ballot}'s leader through {@code matched}, or had it
-   * until decided entries took its place in the same write (rule R6). Then a leader who is told so
-   * can decide nothing else: whoever decided those entries was promised so by a quorum that knew
-   * nothing of its own.
+   * until decided entries took its place in the same write (rule R6). Such a stale acknowledgement
+   * is harmless. A higher ballot decided other entries, so this leader can no longer get a majority
+   * for its own.
    */
   private boolean holds(DiskFacts disk, Ballot ballot, long matched) {
     if (matched < 0 || disk.accepted().compareTo(ballot) > 0) {
