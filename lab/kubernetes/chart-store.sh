@@ -56,7 +56,8 @@ check_hand_over() {
 check_halt() {
   chart upgrade ordinal --reuse-values --set options=--no-such-option
   eventually says 'needs a person' k logs ordinal-2 -c replica
-  quietly k exec ordinal-2 -c replica -- kill 1
+  # The container may end before kill does, and then takes it along with SIGKILL.
+  quietly k exec ordinal-2 -c replica -- kill 1 || (($? == 137))
   eventually says 'needs a person' k logs ordinal-2 -c replica --previous
   eventually says '^the replica ended with exit code 2' k logs ordinal-2 -c replica
   chart upgrade ordinal --reuse-values --set options=
