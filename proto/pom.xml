@@ -45,8 +45,7 @@
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
-          <!-- Generated code refuses an older runtime, and programs may not choose theirs: Spring Boot 4.2 sets this one. -->
-          <protoc>4.36.2</protoc>
+          <protoc>${protobuf.version}</protoc>
           <plugins>
             <plugin kind="binary-maven">
               <groupId>io.grpc</groupId>
