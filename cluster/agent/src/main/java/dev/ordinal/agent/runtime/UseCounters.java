@@ -12,6 +12,11 @@ import tools.jackson.databind.JsonNode;
  * @param peakBytes the most memory that it has had; 0: the kernel does not tell
  */
 public record UseCounters(long cpuNanos, long memoryBytes, long peakBytes) {
+  /** The kernel's peak can be lower than the memory: it is read earlier, or is that of one part. */
+  public UseCounters {
+    peakBytes = peakBytes == 0 ? 0 : Math.max(peakBytes, memoryBytes);
+  }
+
   /** Reads the statistics of Docker, which pass on the names of cgroups v1 and v2. */
   static Optional<UseCounters> ofDocker(JsonNode stats) {
     JsonNode cpu = stats.at("/cpu_stats/cpu_usage/total_usage");

@@ -66,6 +66,13 @@ class CgroupCountersTest {
     assertThat(ofDocker("")).isEmpty();
   }
 
+  @Test
+  void aKnownPeakIsNeverBelowThePresentMemory() {
+    UseCounters grownBetweenReads = ofDocker("'usage': 100, 'max_usage': 89").orElseThrow();
+    assertThat(grownBetweenReads.peakBytes()).isEqualTo(100);
+    assertThat(grownBetweenReads.plus(grownBetweenReads).peakBytes()).isEqualTo(200);
+  }
+
   private static Optional<UseCounters> ofDocker(String memory) {
     return UseCounters.ofDocker(
         SamplePayloads.json(

@@ -494,7 +494,7 @@ class ProcessRuntimeIT {
             .orElseThrow();
 
     assertThat(live.memoryBytes() >> 20).isLessThan(110);
-    assertThat(live.peakBytes() >> 20).isBetween(90L, 110L);
+    assertThat(live.peakBytes() >> 20).isBetween(100L, 110L);
     assertThat(live.cpuNanos()).isGreaterThan(800_000_000);
   }
 }
