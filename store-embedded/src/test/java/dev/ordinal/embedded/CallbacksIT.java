@@ -194,6 +194,34 @@ class CallbacksIT {
     warnings.awaitLine("handler failed");
   }
 
+  @Test
+  void aHandlerThatOutlastsItsClientHasNotFailed() {
+    CompletableFuture<Thread> handling = new CompletableFuture<>();
+    CompletableFuture<Boolean> closed = new CompletableFuture<>();
+    List<Thread> loopsOfOthers = eventLoops();
+    OrdinalClient closing = OrdinalClient.connect(STORE.addresses());
+    put();
+    closing.subscribe(
+        start,
+        List.of(KEY),
+        _ -> {
+          handling.complete(Thread.currentThread());
+          closed.join();
+        });
+    Thread thread = handling.join();
+    closing.close();
+    await().until(() -> loopsOfOthers.containsAll(eventLoops()));
+    closed.complete(true);
+    await().until(() -> !thread.isAlive());
+    assertThat(warnings.lines("handler failed")).isEmpty();
+  }
+
+  private static List<Thread> eventLoops() {
+    return Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> thread.getName().startsWith("ordinal-client-"))
+        .toList();
+  }
+
   @ParameterizedTest
   @MethodSource("failures")
   void aFailureInOnEndIsLogged(Throwable failure) {
