@@ -84,9 +84,10 @@ class ReleaseFolderIT {
   }
 
   @Test
-  void itHasThePagesThatTheProgramsName() throws Exception {
+  void itHasTheManualAndTheFilesThatItLinksTo() throws Exception {
     assertThat(shell(release, "tar -tzf ordinal-manual-*.tar.gz"))
         .contains("/docs/README.md", "/docs/reference/cli.md", "/docs/images/", "/examples/")
+        .contains("/scheduler.proto", "/charts/ordinal/values.yaml", "/README-folder.txt")
         .containsPattern("/consensus/transcripts/.+[.]txt");
   }
 
