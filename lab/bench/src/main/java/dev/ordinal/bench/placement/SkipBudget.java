@@ -9,7 +9,8 @@ final class SkipBudget {
   /** Large tasks come in bursts, so a few skips can be saved up. */
   private static final int SAVED_MAX = 8 * TASKS_PER_SKIP;
 
-  private final AtomicInteger tasks = new AtomicInteger();
+  /** It starts full, or a large first task would stop a new scheduler until a node is empty. */
+  private final AtomicInteger tasks = new AtomicInteger(SAVED_MAX);
 
   void taskArrived() {
     if (tasks.get() < SAVED_MAX) {

@@ -3,15 +3,19 @@ package dev.ordinal.bench.placement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.client.Value;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class CompetingSchedulerTest {
+  private final PlacementTally tally = new PlacementTally();
+
   @Test
   void tasksThatCannotFillTheClusterWaitForEndsAndFewAreSkipped() {
     // A node has capacity for only one task, so the cluster is never more than 60 % full.
@@ -19,29 +23,49 @@ class CompetingSchedulerTest {
         new ClusterTrace(
             Collections.nCopies(50, new Resources(10, 10, 0)),
             Collections.nCopies(100, new Resources(6, 1, 0)));
-    PlacementTally tally = new PlacementTally();
-    AtomicLong tasks = new AtomicLong();
+    CompetingScheduler scheduler = schedulerOf(trace, List.of(), 8);
+
+    for (int round = 0; round < 2_000; round++) {
+      scheduler.round().join();
+    }
+
+    PlacementTally.Taken taken = tally.take();
+    assertThat(taken.latencies().getTotalCount()).isGreaterThan(5_000);
+    assertThat(taken.contention().skipped()).isLessThan(PlacementTally.Contention.SKIPPED_MAX);
+    assertThat(taken.contention().refused()).isZero();
+  }
+
+  @Test
+  void aNewSchedulerSkipsAFirstTaskThatFitsNowhere() {
+    Resources node = new Resources(10, 10, 0);
+    List<Resources> requests = new ArrayList<>(Collections.nCopies(100, new Resources(1, 1, 0)));
+    requests.set(11, node);
+    ClusterTrace trace = new ClusterTrace(List.of(node, node), requests);
+    List<Binding> present =
+        IntStream.rangeClosed(1, 10).mapToObj(task -> new Binding(task % 2, task)).toList();
+
+    schedulerOf(trace, present, 1).round().join();
+
+    PlacementTally.Taken taken = tally.take();
+    assertThat(taken.contention().skipped()).isEqualTo(0.5);
+    assertThat(taken.latencies().getTotalCount()).isOne();
+  }
+
+  private CompetingScheduler schedulerOf(ClusterTrace trace, List<Binding> present, int batch) {
+    AtomicLong tasks = new AtomicLong(present.size());
     var run =
         new CompetingScheduler.Run(
             new Scenario(trace, false),
-            List.of(),
+            present,
             1,
-            8,
+            batch,
             tasks::incrementAndGet,
             () -> Value.of(""),
             tally);
     PlacementStore store = new StoreOfOneScheduler();
     CompetingScheduler scheduler = new CompetingScheduler(run, 0, store);
     store.follow(scheduler);
-
-    for (int round = 0; round < 200; round++) {
-      scheduler.round().join();
-    }
-
-    PlacementTally.Taken taken = tally.take();
-    assertThat(taken.latencies().getTotalCount()).isGreaterThan(500);
-    assertThat(taken.contention().skipped()).isLessThan(PlacementTally.Contention.SKIPPED_MAX);
-    assertThat(taken.contention().refused()).isZero();
+    return scheduler;
   }
 
   /** Without a competitor there are no conflicts, and the scheduler's cache is the only state. */
