@@ -44,8 +44,9 @@ class GoChaosIT {
   @Test
   void aRetryWithANewSequenceNumberIsFound() throws Exception {
     Program.run(0, Go.of(Go.MODULE, "./build-driver", driver(), "testdata/new-sequence.diff"));
+    // The second attempt commits again, or it is refused although the first one has committed.
     assertThat(chaos(1, "--seconds=40 --faults=" + CRASHES))
-        .containsPattern("a transaction takes effect at most once .* FAILED");
+        .containsPattern("WRONG (TWICE|DUPLICATE_ELEMENT|WRONG_OUTCOME): ");
   }
 
   private String driver() {
