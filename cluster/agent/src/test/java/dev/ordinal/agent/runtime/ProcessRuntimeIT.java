@@ -497,4 +497,18 @@ class ProcessRuntimeIT {
     assertThat(live.peakBytes() >> 20).isBetween(100L, 110L);
     assertThat(live.cpuNanos()).isGreaterThan(800_000_000);
   }
+
+  @Test
+  void thePeakHasMemoryThatWasFreed() throws Exception {
+    String script = "text=$(head -c 50M /dev/zero | tr '\\0' a); unset text; sleep 600; exit";
+    RunningContainer.Gauge gauge = start("{}", "sh", "-c", script).gauge().orElseThrow();
+
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(() -> {
+          UseCounters live = assertThat(gauge.read()).isPresent().actual().orElseThrow();
+          assertThat(live.memoryBytes() >> 20).isLessThan(25);
+          assertThat(live.peakBytes() >> 20).isGreaterThanOrEqualTo(50);
+        });
+  }
 }
