@@ -33,8 +33,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Real replicas keep every promise while they are hurt: a short campaign of {@code ./ordinal
  * chaos}, checked by all judges. Half of the seeds are even, so their replicas see four processors.
+ *
+ * <p>All tests are heavy, because several stores that start under this load starve each other.
  */
 @Tag("chaos")
+@Tag("heavy")
 class ChaosIT {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path folder;
@@ -75,7 +78,6 @@ class ChaosIT {
   }
 
   @Tag("long")
-  @Tag("heavy")
   @Test
   void everyPromiseIsKeptWithMutualTlsAndRoles(TestInfo test) throws Exception {
     Seed seed = Seed.of(4, test);
@@ -91,7 +93,6 @@ class ChaosIT {
 
   /** Other tests spare the optimising compiler, so they would miss a flag that makes it err. */
   @Tag("store")
-  @Tag("heavy")
   @Test
   void everyPromiseIsKeptWithTheReleasedFlagsAndCompilers(TestInfo test) throws Exception {
     try (ChaosCluster cluster = ProcessCluster.start(Ordinal.asReleased(), 3, folder)) {
@@ -126,7 +127,6 @@ class ChaosIT {
   }
 
   @Tag("long")
-  @Tag("heavy")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -141,7 +141,6 @@ class ChaosIT {
   }
 
   @Tag("long")
-  @Tag("heavy")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
