@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.ordinal</groupId>
   <artifactId>ordinal-parent</artifactId>
-  <version>0.9.0-SNAPSHOT</version>
+  <version>0.10.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Ordinal</name>
   <description>A replicated, optimistic shared-state store for schedulers and control planes</description>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.ordinal</groupId>
     <artifactId>ordinal-parent</artifactId>
-    <version>0.9.0-SNAPSHOT</version>
+    <version>0.10.0-SNAPSHOT</version>
   </parent>
   <artifactId>ordinal-store-server</artifactId>
   <name>Ordinal: store-server</name>

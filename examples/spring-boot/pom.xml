@@ -32,7 +32,7 @@
     <dependency>
       <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-client-shaded</artifactId>
-      <version>0.9.0-SNAPSHOT</version>
+      <version>0.10.0-SNAPSHOT</version>
     </dependency>
   </dependencies>
 

@@ -25,7 +25,7 @@
     <dependency>
       <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-scheduler-kit</artifactId>
-      <version>0.9.0-SNAPSHOT</version>
+      <version>0.10.0-SNAPSHOT</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -35,7 +35,7 @@
     <dependency>
       <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-testkit</artifactId>
-      <version>0.9.0-SNAPSHOT</version>
+      <version>0.10.0-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -5,7 +5,7 @@
   <!-- No parent: whoever imports this gets the versions of Ordinal, and nobody else's. -->
   <groupId>dev.ordinal</groupId>
   <artifactId>ordinal-bom</artifactId>
-  <version>0.9.0-SNAPSHOT</version>
+  <version>0.10.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Ordinal: versions</name>
   <description>The versions of Ordinal's libraries, for programs that use several</description>

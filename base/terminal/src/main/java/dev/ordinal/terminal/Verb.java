@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
 @Command(mixinStandardHelpOptions = true, sortOptions = false)
 public abstract class Verb implements Callable<Integer> {
   /** The version that programs print. A test compares it with that of the build. */
-  public static final String VERSION = "ordinal 0.9.0-SNAPSHOT";
+  public static final String VERSION = "ordinal 0.10.0-SNAPSHOT";
 
   @SuppressWarnings("NullAway.Init") // picocli sets it before call()
   @Spec

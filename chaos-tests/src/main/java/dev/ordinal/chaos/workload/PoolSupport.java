@@ -18,7 +18,7 @@ public enum PoolSupport {
       case V0_1, V0_2, V0_3, V0_4 -> NONE;
       case V0_7 -> BASIC;
       case V0_8 -> FULL;
-      case V0_9 -> WAITING;
+      case V0_9, V0_10 -> WAITING;
     };
   }
 }

@@ -35,10 +35,13 @@ public enum FeatureLevel {
    * Every member handles lasting faults as version 0.9 does. Pools have reservations, names and
    * partial moves, and an alternative is judged by its whole effect on them.
    */
-  V0_9(6, "0.9");
+  V0_9(6, "0.9"),
+
+  /** Every member refuses calls that are meant for another store. */
+  V0_10(7, "0.10");
 
   /** The highest level that this program supports. */
-  public static final FeatureLevel NEWEST = V0_9;
+  public static final FeatureLevel NEWEST = V0_10;
 
   private final int number;
   private final String version;

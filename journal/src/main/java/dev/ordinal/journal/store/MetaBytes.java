@@ -32,8 +32,11 @@ final class MetaBytes {
 
   static final byte[] HEAD_ROW = "head".getBytes(StandardCharsets.US_ASCII);
 
-  /** The newest format that this program reads. It is written from feature level 0.9 on. */
-  static final int FORMAT = 12;
+  /** The newest format that this program reads. It is written from feature level 0.10 on. */
+  static final int FORMAT = 13;
+
+  /** The format at feature level 0.9. It has the same rows, but version 0.9 can read its head. */
+  static final int FORMAT_0_9 = 12;
 
   /** The format at feature level 0.8. It has the same rows, but version 0.8 can read its head. */
   static final int FORMAT_0_8 = 11;
@@ -71,7 +74,8 @@ final class MetaBytes {
       case V0_4 -> FORMAT_0_4;
       case V0_7 -> FORMAT_0_7;
       case V0_8 -> FORMAT_0_8;
-      case V0_9 -> FORMAT;
+      case V0_9 -> FORMAT_0_9;
+      case V0_10 -> FORMAT;
     };
   }
 

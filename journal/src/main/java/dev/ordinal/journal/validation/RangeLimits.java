@@ -19,7 +19,7 @@ public record RangeLimits(int keysMax, long readBytesMax) {
     return switch (level) {
       case V0_1, V0_2 -> new RangeLimits(earlyKeysMax, Long.MAX_VALUE);
       case V0_3 -> new RangeLimits(earlyKeysMax, Evaluation.VISITED_BYTES_MAX);
-      case V0_4, V0_7, V0_8, V0_9 ->
+      case V0_4, V0_7, V0_8, V0_9, V0_10 ->
           new RangeLimits(Limits.BULK_KEYS_MAX, Evaluation.VISITED_BYTES_MAX);
     };
   }

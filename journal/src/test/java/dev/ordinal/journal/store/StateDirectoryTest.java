@@ -110,8 +110,9 @@ class StateDirectoryTest {
     assertThat(formatAfterRaising(dir, FeatureLevel.V0_7)).isEqualTo(10);
     assertThat(formatAfterRaising(dir, FeatureLevel.V0_8)).isEqualTo(11);
     assertThat(formatAfterRaising(dir, FeatureLevel.V0_9)).isEqualTo(12);
+    assertThat(formatAfterRaising(dir, FeatureLevel.V0_10)).isEqualTo(13);
     try (RocksStateStore store = open(dir, RandomSlots.OWNER)) {
-      assertThat(store.head().settings().level()).isEqualTo(FeatureLevel.V0_9);
+      assertThat(store.head().settings().level()).isEqualTo(FeatureLevel.V0_10);
     }
   }
 

@@ -23,7 +23,7 @@ public enum ClusterLevel {
   V0_7;
 
   /** The release of this program. */
-  public static final String OWN_RELEASE = "0.9.0";
+  public static final String OWN_RELEASE = "0.10.0";
 
   public static final ClusterLevel OWN = of(OWN_RELEASE);
 
