@@ -47,6 +47,7 @@ func (m *Mirror) View() (MirrorView, error) {
 		return MirrorView{}, f.end
 	}
 	snapshot := &Snapshot{replicas: f.client.replicas, at: f.at, mirrored: m.ranges, rows: m.rows, keysOnly: f.feed.scope.keysOnly}
+	snapshot.reads = new(viewReads)
 	return MirrorView{snapshot, f.outdated.next()}, nil
 }
 

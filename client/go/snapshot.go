@@ -24,11 +24,12 @@ type Snapshot struct {
 	mirrored []Range
 	rows     tree.Map[Row]
 	keysOnly bool
+	reads    *viewReads
 }
 
 // Snapshot returns the current state, which has every commit that was acknowledged before the call.
 func (c *Client) Snapshot(ctx context.Context) (*Snapshot, error) {
-	snapshot := c.lazySnapshot()
+	snapshot := &Snapshot{replicas: c.replicas, reads: new(viewReads)}
 	if err := snapshot.fix(ctx); err != nil {
 		return nil, err
 	}
@@ -37,7 +38,7 @@ func (c *Client) Snapshot(ctx context.Context) (*Snapshot, error) {
 
 // SnapshotAt returns the state at an earlier order ID.
 func (c *Client) SnapshotAt(ctx context.Context, order OrderID) (*Snapshot, error) {
-	snapshot := c.lazySnapshot()
+	snapshot := &Snapshot{replicas: c.replicas, reads: new(viewReads)}
 	if err := snapshot.find(ctx, &pb.FindMomentRequest{Moment: &pb.FindMomentRequest_Order{Order: uint64(order)}}); err != nil {
 		return nil, err
 	}
@@ -55,11 +56,18 @@ func (s *Snapshot) Order() OrderID {
 }
 
 // Begin returns a transaction that reads from this snapshot. Pass it to [Client.Commit].
+//
+// What the program has read from the snapshot itself counts as read too. A read through the transaction replaces each
+// range of the snapshot's that contains it, and all reads from before the snapshot's previous transaction.
 func (s *Snapshot) Begin() *Txn {
-	if s.keysOnly { // The commit would validate values that the transaction has never seen.
-		s = &Snapshot{replicas: s.replicas, at: s.at}
+	if s.reads == nil {
+		return &Txn{snapshot: s}
 	}
-	return &Txn{snapshot: s}
+	source := &Snapshot{replicas: s.replicas, at: s.at}
+	if !s.keysOnly { // Otherwise the commit would validate values that the transaction has never seen.
+		source.mirrored, source.rows = s.mirrored, s.rows
+	}
+	return &Txn{snapshot: source, viewReads: s.reads}
 }
 
 // Get reads one key. A missing key is no error: see [Row.Exists].
@@ -70,6 +78,7 @@ func (s *Snapshot) Get(ctx context.Context, key string) (Row, error) {
 
 // GetAll returns the rows of those keys that exist.
 func (s *Snapshot) GetAll(ctx context.Context, keys ...string) (map[string]Row, error) {
+	s.reads.add(keys)
 	rows := make(map[string]Row, len(keys))
 	var remote []string
 	for _, key := range keys {
@@ -93,6 +102,7 @@ func (s *Snapshot) GetAll(ctx context.Context, keys ...string) (map[string]Row, 
 
 // Scan yields the rows of a range, ascending by key. It fetches them in pages, and ends after an error.
 func (s *Snapshot) Scan(ctx context.Context, keys Range) iter.Seq2[Row, error] {
+	s.reads.add(nil, keys)
 	if !s.isMirrored(keys) {
 		return s.read(ctx, nil, keys.encode())
 	}

@@ -70,7 +70,7 @@ func (t *Txn) affects(key string) bool {
 func (t *Txn) contendedKey(err error) string {
 	if refused := (*RefusedError)(nil); errors.As(err, &refused) {
 		for _, refusal := range refused.Refusals {
-			if t.readKeys[refusal.Key] && t.affects(refusal.Key) {
+			if t.affects(refusal.Key) {
 				return refusal.Key
 			}
 		}

@@ -12,11 +12,11 @@ import (
 	pb "example.com/ordinal/internal/storepb"
 )
 
-// A Txn is a transaction. It records its reads and buffers its writes, and commits only if nothing that it has read
+// A Txn is a transaction. It records its reads and buffers its writes, and commits only if none of those keys
 // has changed. It is not safe for concurrent use.
 //
 // The zero Txn is ready for writes and guards. To read, use [Client.Transact] or [Snapshot.Begin]. A transaction
-// cannot read a key that it has written. One of several candidate pools reads as it was before the transaction.
+// cannot read a key that it has written, a candidate of its demands, or a pool to which it returns allocations.
 // After a read has failed, a commit fails with that error.
 type Txn struct {
 	Writes
@@ -27,6 +27,8 @@ type Txn struct {
 	atLeast    int
 	labels     map[string]string
 	written    footprint
+	viewReads  *viewReads
+	round      *int // The round of viewReads that its first commit has ended.
 }
 
 // OneOf adds a group, which takes the first alternative whose guards, bounds and demands hold. Groups apply in
@@ -95,7 +97,7 @@ func (t *Txn) GetAll(ctx context.Context, keys ...string) (_ map[string]Row, err
 	}
 	for _, key := range keys {
 		t.readKeys[key] = true
-		if err := t.written.checkRow(rows[key]); err != nil {
+		if err := t.written.checkRow(ctx, t.snapshot, rows[key]); err != nil {
 			return nil, err
 		}
 	}
@@ -117,7 +119,7 @@ func (t *Txn) Scan(ctx context.Context, keys Range) iter.Seq2[Row, error] {
 		before := t.written
 		for row, err := range t.snapshot.Scan(ctx, keys) {
 			if err == nil {
-				err = before.checkRow(row)
+				err = before.checkRow(ctx, t.snapshot, row)
 			}
 			if t.fail(err); !yield(row, err) || err != nil {
 				return
@@ -143,7 +145,9 @@ func (t *Txn) encode() (*pb.Transaction, error) {
 	}
 	txn := new(pb.Transaction)
 	hasRead := len(t.readKeys) > 0 || len(t.readRanges) > 0
-	if hasRead {
+	// Only the body of Transact is sealed. If it has read nothing, its writes depend on no state.
+	isOnOwnSnapshot := t.viewReads != nil && !t.isSealed
+	if hasRead || isOnOwnSnapshot {
 		at := *t.snapshot.at
 		txn.ReadOrder, txn.History = proto.Uint64(uint64(at.order)), &at.history
 	}
@@ -163,17 +167,38 @@ func (t *Txn) encode() (*pb.Transaction, error) {
 	for _, name := range slices.Sorted(maps.Keys(t.labels)) {
 		txn.Labels = append(txn.Labels, &pb.Label{Name: &name, Value: proto.String(t.labels[name])})
 	}
+	if isOnOwnSnapshot {
+		if t.round == nil {
+			round := t.viewReads.endRound()
+			t.round = &round
+		}
+		return txn, t.viewReads.protect(txn, *t.round)
+	}
+	if hasRead {
+		txn.Groups = mapped(txn.Groups, sparingPools)
+	}
 	return txn, nil
+}
+
+// sparingPools returns a group whose changes of pools are blind. As reads, they would conflict with every allocation.
+func sparingPools(group *pb.Group) *pb.Group {
+	changesPool := func(write *pb.Operation) bool { return write.GetChangePool() != nil }
+	if !slices.ContainsFunc(slices.Collect(writesOf([]*pb.Group{group})), changesPool) {
+		return group
+	}
+	group = proto.Clone(group).(*pb.Group) // Other transactions may share its alternatives.
+	for write := range writesOf([]*pb.Group{group}) {
+		if changesPool(write) {
+			write.Blind = proto.Bool(true)
+		}
+	}
+	return group
 }
 
 func (t *Txn) ownGroup() *pb.Group {
 	return &pb.Group{
-		ReadKeys: mapped(slices.Sorted(maps.Keys(t.readKeys)), func(key string) *pb.ReadKey {
-			return &pb.ReadKey{Key: []byte(key)}
-		}),
-		ReadRanges: mapped(t.readRanges, func(keys Range) *pb.ReadRange {
-			return &pb.ReadRange{Start: []byte(keys.first()), End: []byte(keys.End)}
-		}),
+		ReadKeys:     mapped(slices.Sorted(maps.Keys(t.readKeys)), readKey),
+		ReadRanges:   mapped(t.readRanges, readRange),
 		Alternatives: []*pb.Alternative{t.Writes.encode()},
 	}
 }

@@ -124,12 +124,9 @@ func (w *Writes) put(key string, value []byte, options []PutOption) *pb.Put {
 	return put
 }
 
-// isBlind is set on every write: the read set lists every read, so no write needs to count as one.
-var isBlind = true
-
 func (w *Writes) write(key string) *pb.Operation {
 	w.mustBeOpen()
-	operation := &pb.Operation{Key: []byte(key), Blind: &isBlind}
+	operation := &pb.Operation{Key: []byte(key)}
 	w.operations = append(w.operations, operation)
 	return operation
 }

@@ -70,6 +70,19 @@ async def test_concurrent_transactions_take_effect_once_each(client: AsyncClient
 
 
 @asynchronous
+async def test_its_reads_are_right_or_fail(client: AsyncClient) -> None:
+    await client.commit(Transaction().create_pool("t/pool", {"cpu": 4}))
+    await client.commit(Transaction().allocate("t/task", "", Demand({"cpu": 1}, ["t/pool"])))
+    snapshot = await client.snapshot()
+    with pytest.raises(ValueError, match="read it first"):
+        await anext(AsyncTransaction(snapshot).delete("t/task").scan("t/pool"))
+    assert await snapshot.get("t/task")
+    await client.delete("t/task")
+    with pytest.raises(RefusedError):
+        await client.commit(AsyncTransaction(snapshot).put("t/copy", ""))
+
+
+@asynchronous
 async def test_cancelled_commits_do_not_hold_up_later_ones(client: AsyncClient) -> None:
     for steps in range(8):
         commits = [asyncio.create_task(client.put("t/a", "")) for _ in range(50)]

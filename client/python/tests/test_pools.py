@@ -174,9 +174,7 @@ def test_every_refusal_is_explained_by_the_store(client: Client) -> None:
     assert refusal(client, Transaction().require_exists("t/none").delete("t/other")).text
 
 
-def test_a_candidate_can_be_read_after_an_allocation(client: Client) -> None:
+def test_a_candidate_cannot_be_read_after_an_allocation(client: Client) -> None:
     create(client, a=4, b=4)
-    done = client.transact(lambda transaction: transaction.allocate("t/task", "", cpu(1, "a", "b")).get("t/b"))
-    assert done.value == row(client, "t/b")
     with pytest.raises(ValueError, match="has written"):
-        client.transact(lambda transaction: transaction.reallocate("t/task", cpu(1, "b")).get("t/b"))
+        client.transact(lambda transaction: transaction.allocate("t/task", "", cpu(1, "a", "b")).get("t/b"))

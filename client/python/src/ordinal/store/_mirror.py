@@ -10,7 +10,7 @@ from ._follower import Copy, Follower, Version
 from ._forks import refuse_inherited
 from ._replicas import Replicas
 from ._values import Data, Range, Record, Row, encode
-from ._view import Position, View
+from ._view import Position, RecordingView, View
 
 
 class _Table:
@@ -35,8 +35,9 @@ class _Table:
                 del self.keys[bisect_left(self.keys, key)]
 
 
-class _MirrorView(View):
+class _MirrorView(RecordingView):
     def __init__(self, table: _Table, scope: Sequence[Range], store: View, version: Version) -> None:
+        super().__init__()
         self._version = version
         self.replaced: dict[bytes, Row | None] = {}
         self._table = table
@@ -48,21 +49,19 @@ class _MirrorView(View):
     def position(self) -> Position:
         return self._store.position
 
-    def get_all(self, keys: Iterable[Data]) -> dict[bytes, Row]:
+    def _fetch(self, keys: set[bytes]) -> dict[bytes, Row]:
         refuse_inherited()
-        wanted = set(map(encode, keys))
-        inside = {key for key in wanted if any(key in range for range in self._scope)}
-        return {row.key: row for row in self._rows(inside)} | self._store.get_all(wanted - inside)
+        inside = {key for key in keys if any(key in range for range in self._scope)}
+        return {row.key: row for row in self._rows(inside)} | self._store._fetch(keys - inside)
 
-    def scan(self, keys: Range | Data) -> Iterator[Row]:
+    def _fetch_range(self, keys: Range) -> Iterator[Row]:
         refuse_inherited()
-        range = Range.of(keys)
-        if not any(each.covers(range) for each in self._scope):
-            return self._store.scan(range)
+        if not any(each.covers(keys) for each in self._scope):
+            return self._store._fetch_range(keys)
         with self._table.lock:
             known = self._table.keys
-            present = known[bisect_left(known, range.start) : bisect_left(known, range.end) if range.end else None]
-            return iter(self._rows(sorted({*present, *(key for key in self.replaced if key in range)})))
+            present = known[bisect_left(known, keys.start) : bisect_left(known, keys.end) if keys.end else None]
+            return iter(self._rows(sorted({*present, *(key for key in self.replaced if key in keys)})))
 
     def _rows(self, keys: Iterable[bytes]) -> list[Row]:
         with self._table.lock:

@@ -30,8 +30,7 @@ def is_outdated(error: StoreError) -> bool:
 def _contended_key(transaction: BaseTransaction, error: StoreError) -> bytes | None:
     """Returns a key that the transaction wanted to change, and that another has changed first."""
     refusals = error.refusals if isinstance(error, RefusedError) else ()
-    wanted = transaction._read_keys & transaction._affected_keys
-    return next((each.key for each in refusals if each.key in wanted), None)
+    return next((each.key for each in refusals if each.key in transaction._written.keys), None)
 
 
 class Reruns:
@@ -55,7 +54,7 @@ class Reruns:
 
     def note_run(self, transaction: BaseTransaction) -> None:
         # A turn for a key that stays as it is would only delay others.
-        self._hot.forget(transaction._read_keys - transaction._affected_keys)
+        self._hot.forget(transaction._read_keys - transaction._written.keys)
 
     def pause_after(self, transaction: BaseTransaction, error: StoreError) -> float | None:
         """Returns the seconds until the next run, or None if there is none."""

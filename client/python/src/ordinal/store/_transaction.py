@@ -3,13 +3,15 @@
 import inspect
 from abc import abstractmethod
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from functools import partial
 from typing import Self, TypeVar
 
+from ._footprint import Footprint, Freed
 from ._lease import BaseLease
 from ._pools import Demand, checked_amount, write_amounts
+from ._runtime import finish
 from ._values import Committed, Data, Range, Row, encode, millis, read_refusal
 from ._view import Position, View
+from ._view_reads import ViewReads
 from ._wire import Message, message
 
 INT64_MAX = 2**63 - 1
@@ -45,22 +47,12 @@ def _demand(demand: Demand) -> Message:
     )
 
 
-def _unless_deleted(deleted_holders: Iterable[tuple[bytes, Range]], row: Row) -> Row:
-    if any(each.pool == pool and row.key in rows for pool, rows in deleted_holders for each in row.allocations):
-        raise ValueError(f"the transaction has deleted {row.key!r}, and would read its old state; read it first")
-    return row
-
-
 class Writes:
     """Guards, and the writes that take effect together if they hold. Guards see the state before these writes."""
 
     def __init__(self) -> None:
         self._alternative = message("Alternative")
-        self._written_keys: set[bytes] = set()
-        self._written_ranges: list[Range] = []
-        self._deleted_holders: list[tuple[bytes, Range]] = []
-        # The written keys, and the pools that the store may choose.
-        self._affected_keys: set[bytes] = set()
+        self._written = Footprint()
         self._is_closed = False
 
     def put(self, key: Data, value: Data, *, lease: BaseLease | int | None = None, ttl: float | None = None) -> Self:
@@ -75,6 +67,7 @@ class Writes:
         Like a put, it replaces the row's lease or time to live. A later put keeps the allocations, and whatever deletes
         the row frees them.
         """
+        self._frees(key)
         return self._write(key, allocate={"put": _put(key, value, lease, ttl), "demands": self._demands(demands)})
 
     def reallocate(self, key: Data, *demands: Demand, replacing: Range | Data | None = None) -> Self:
@@ -87,6 +80,7 @@ class Writes:
         if replacing is not None:
             pools = Range.of(replacing)
             reallocate.replaced.start, reallocate.replaced.end = pools.start, pools.end
+        self._frees(key)
         return self._write(key, reallocate=reallocate)
 
     def update(self, key: Data, value: Data) -> Self:
@@ -113,18 +107,22 @@ class Writes:
         return self._write(key, change_pool={"closed": False})
 
     def delete(self, key: Data) -> Self:
+        self._frees(key)
         return self._write(key, delete={})
 
     def delete_range(self, keys: Range | Data) -> Self:
         """Deletes all keys of a range or prefix."""
         range = Range.of(keys)
-        self._written_ranges.append(range)
+        self._written.ranges.append(range)
+        self._written.freed.append(Freed(range))
         return self._write(range.start, delete_range={"end": range.end})
 
     def delete_holders(self, pool: Data, rows: Range | Data) -> Self:
         """Deletes the rows of a range or prefix that hold an allocation of `pool`. It never conflicts."""
         range = Range.of(rows)
-        self._deleted_holders.append((encode(pool), range))
+        holders = Freed(range, encode(pool))
+        self._written.freed.append(holders)
+        self._written.deleted_holders.append(holders)
         return self._write(pool, delete_holders={"start": range.start, "end": range.end})
 
     def create_counter(self, key: Data, value: int = 0, *, low: int = -INT64_MAX - 1, high: int = INT64_MAX) -> Self:
@@ -163,17 +161,17 @@ class Writes:
 
     def _demands(self, demands: tuple[Demand, ...]) -> list[Message]:
         for each in demands:
-            self._affected_keys.update(map(encode, each.pools))
-            if each.count == len(each.pools):  # The store has no choice.
-                self._written_keys.update(map(encode, each.pools))
+            self._written.keys.update(map(encode, each.pools))
         return list(map(_demand, demands))
+
+    def _frees(self, key: Data) -> None:
+        row = encode(key)
+        self._written.freed.append(Freed(Range(row, row + b"\0")))
 
     def _write(self, key: Data, **operation: object) -> Self:
         self._require_open()
-        # The read set lists every read, so no write needs to count as one.
-        self._alternative.operations.add(key=encode(key), blind=True, **operation)
-        self._written_keys.add(encode(key))
-        self._affected_keys.add(encode(key))
+        self._alternative.operations.add(key=encode(key), **operation)
+        self._written.keys.add(encode(key))
         return self
 
     def _require(self, **guard: object) -> Self:
@@ -189,11 +187,13 @@ class Writes:
 class BaseTransaction(Writes):
     """The writes, alternatives and labels of a transaction, and the keys that it has read."""
 
-    def __init__(self, at_least: int | None) -> None:
+    def __init__(self, at_least: int | None, view_reads: ViewReads | None) -> None:
         super().__init__()
         self._at_least = at_least
+        self._view_reads = view_reads
+        self._round: int | None = None
         self._read_keys: set[bytes] = set()
-        self._read_ranges: set[Range] = set()
+        self._read_ranges: dict[Range, None] = {}
         self._choices: list[Message] = []
         self._labels: dict[str, str] = {}
 
@@ -212,10 +212,7 @@ class BaseTransaction(Writes):
             raise TypeError("an alternative cannot be a Transaction; build it with Writes()")
         self._choices.append(message("Group", alternatives=[each._alternative for each in alternatives]))
         for each in alternatives:
-            self._written_keys |= each._written_keys
-            self._written_ranges += each._written_ranges
-            self._deleted_holders += each._deleted_holders
-            self._affected_keys |= each._affected_keys
+            self._written.update(each._written)
         return self
 
     def label(self, name: str, value: str) -> Self:
@@ -230,35 +227,29 @@ class BaseTransaction(Writes):
 
     def _note_keys(self, keys: Iterable[Data]) -> set[bytes]:
         wanted = set(map(encode, keys))
-        self._require_unwritten(wanted)
+        self._written.require_unwritten(wanted)
         self._read_keys |= wanted
         return wanted
 
     def _note_range(self, keys: Range | Data) -> Range:
         range = Range.of(keys)
-        self._require_unwritten([range.start, *(key for key in self._written_keys if key in range)])
-        self._read_ranges.add(range)
+        self._written.require_unwritten([range.start, *(key for key in self._written.keys if key in range)])
+        self._read_ranges[range] = None
         return range
-
-    def _row_check(self) -> Callable[[Row], Row]:
-        """Returns a function that refuses the rows that the transaction has deleted so far."""
-        return partial(_unless_deleted, tuple(self._deleted_holders))
-
-    def _require_unwritten(self, keys: Iterable[bytes]) -> None:
-        for key in keys:
-            if key in self._written_keys or any(key in range for range in self._written_ranges):
-                raise ValueError(f"the transaction has written {key!r}, and would read its old state; read it first")
 
 
 class Transaction(BaseTransaction, View):
-    """Records its reads from `view`, and buffers its writes. It commits only if nothing that it has read has changed.
+    """Records its reads from `view`, and buffers its writes. It commits only if none of those keys has changed.
 
-    It cannot read a key that it has written. One of several candidate pools reads as it was before the transaction.
+    What the program has read from `view` itself counts too. A read through the transaction replaces each range of the
+    view's that contains it, and all reads from before the view's previous transaction.
+
+    It cannot read a key that it has written, a candidate of its demands, or a pool to which it returns allocations.
     With `at_least`, it consists of calls of `one_of`, and commits if at least that number succeed.
     """
 
     def __init__(self, view: View | None = None, *, at_least: int | None = None) -> None:
-        super().__init__(at_least)
+        super().__init__(at_least, view._reads if view else None)
         self._view = view
 
     @property
@@ -266,13 +257,20 @@ class Transaction(BaseTransaction, View):
         return self._source.position
 
     def get_all(self, keys: Iterable[Data]) -> dict[bytes, Row]:
-        wanted, check = self._note_keys(keys), self._row_check()
-        return {key: check(row) for key, row in self._source.get_all(wanted).items()}
+        rows = self._source._fetch(self._note_keys(keys))
+        return {row.key: row for row in self._checked(iter(rows.values()))}
 
     def scan(self, keys: Range | Data) -> Iterator[Row]:
-        range = self._note_range(keys)
-        rows = self._source.scan(range)
-        return map(self._row_check(), rows) if self._deleted_holders else rows
+        return self._checked(self._source._fetch_range(self._note_range(keys)))
+
+    def _checked(self, rows: Iterator[Row]) -> Iterator[Row]:
+        if not self._written.freed:
+            return rows
+        check = self._written.row_check(self._old_rows)
+        return map(finish, map(check, rows))
+
+    async def _old_rows(self, keys: Range) -> list[Row]:
+        return list(self._source._fetch_range(keys))
 
     @property
     def _source(self) -> View:
@@ -306,23 +304,38 @@ def run_body(body: Callable[[Transaction], T], transaction: Transaction) -> T:
     return value
 
 
+def _spare_pools(transaction: Message) -> None:
+    """A change of a pool would conflict with every allocation if it counted as a read."""
+    for group in transaction.groups:
+        for write in (write for each in group.alternatives for write in each.operations):
+            if write.HasField("change_pool"):
+                write.blind = True
+
+
 def write_request(source: BaseTransaction) -> Message:
     """Returns the `CommitRequest`. The transaction's own reads and writes are its first group."""
     request = message("CommitRequest")
     transaction = request.transaction
-    if source._has_read:
+    # Only the body of `transact` is closed. If it has read nothing, its writes depend on no state.
+    is_body, view_reads = source._is_closed, source._view_reads
+    if source._has_read or (view_reads and not is_body):
         transaction.read_order, transaction.history = source.position
     if source._has_read or source._alternative.ByteSize():
         if source._at_least is not None:
             raise ValueError("a transaction with at_least cannot read or write by itself; put everything into one_of")
         transaction.groups.add(
-            read_keys=[{"key": key} for key in source._read_keys],
+            read_keys=[{"key": key} for key in sorted(source._read_keys)],
             read_ranges=[{"start": each.start, "end": each.end} for each in source._read_ranges],
             alternatives=[source._alternative],
         )
     transaction.groups.extend(source._choices)
     if source._at_least is not None:
         transaction.MergeFrom(message("Transaction", policy="AT_LEAST", at_least=source._at_least))
+    if is_body and source._has_read:
+        _spare_pools(transaction)
+    elif view_reads and not is_body:
+        source._round = view_reads.end_round() if source._round is None else source._round
+        view_reads.protect(transaction, source._round)
     for name, value in source._labels.items():
         transaction.labels.add(name=name, value=value)
     return request

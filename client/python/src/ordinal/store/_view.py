@@ -9,6 +9,7 @@ from ._hot_keys import HotKeys
 from ._replicas import Replicas
 from ._runtime import Work, finish
 from ._values import Data, Range, Row, encode, read_row
+from ._view_reads import ViewReads
 from ._wire import Message, message
 
 KEYS_A_REQUEST = 256
@@ -23,6 +24,9 @@ class Position(NamedTuple):
 
 class View(ABC):
     """The state as of one order ID."""
+
+    # A view that records its reads has these.
+    _reads: ViewReads | None = None
 
     @property
     @abstractmethod
@@ -42,6 +46,38 @@ class View(ABC):
     @abstractmethod
     def scan(self, keys: Range | Data) -> Iterator[Row]:
         """Yields the rows of a range or prefix, ascending by key."""
+
+    def _fetch(self, keys: set[bytes]) -> dict[bytes, Row]:
+        """Reads for a transaction, which keeps its own record."""
+        return self.get_all(keys)
+
+    def _fetch_range(self, keys: Range) -> Iterator[Row]:
+        return self.scan(keys)
+
+
+class RecordingView(View):
+    """A view whose reads count for the transactions that are built on it."""
+
+    _reads: ViewReads
+
+    def __init__(self) -> None:
+        self._reads = ViewReads()
+
+    def get_all(self, keys: Iterable[Data]) -> dict[bytes, Row]:
+        wanted = set(map(encode, keys))
+        self._reads.add(keys=wanted)
+        return self._fetch(wanted)
+
+    def scan(self, keys: Range | Data) -> Iterator[Row]:
+        range = Range.of(keys)
+        self._reads.add(ranges=[range])
+        return self._fetch_range(range)
+
+    @abstractmethod
+    def _fetch(self, keys: set[bytes]) -> dict[bytes, Row]: ...
+
+    @abstractmethod
+    def _fetch_range(self, keys: Range) -> Iterator[Row]: ...
 
 
 async def find_position(replicas: Replicas, order: int | None) -> Position:
@@ -121,16 +157,17 @@ class Reader:
         return await self._replicas.call("Store/Read", request)
 
 
-class Snapshot(View):
+class Snapshot(RecordingView):
     def __init__(self, reader: Reader) -> None:
+        super().__init__()
         self._reader = reader
 
     @property
     def position(self) -> Position:
         return finish(self._reader.position())
 
-    def get_all(self, keys: Iterable[Data]) -> dict[bytes, Row]:
-        return finish(self._reader.get_all(list(keys)))
+    def _fetch(self, keys: set[bytes]) -> dict[bytes, Row]:
+        return finish(self._reader.get_all(keys))
 
-    def scan(self, keys: Range | Data) -> Iterator[Row]:
+    def _fetch_range(self, keys: Range) -> Iterator[Row]:
         return rows_of(self._reader.scan(keys))

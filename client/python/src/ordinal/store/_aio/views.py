@@ -1,10 +1,11 @@
 """Reads that are awaited."""
 
-from collections.abc import AsyncIterator, Iterable, Iterator
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Iterator
 
 from .._transaction import BaseTransaction
 from .._values import Data, Range, Row, encode
 from .._view import Pages, Position, Reader, View
+from .._view_reads import ViewReads
 
 
 async def rows_of(pages: Pages) -> AsyncIterator[Row]:
@@ -13,11 +14,17 @@ async def rows_of(pages: Pages) -> AsyncIterator[Row]:
             yield row
 
 
+async def _checked(rows: AsyncIterator[Row], check: Callable[[Row], Awaitable[Row]]) -> AsyncIterator[Row]:
+    async for row in rows:
+        yield await check(row)
+
+
 class AsyncView:
     """The state as of one order ID. It has the methods of `View`, as coroutines."""
 
     def __init__(self, reader: Reader) -> None:
         self._reader = reader
+        self._reads = ViewReads()
 
     @property
     def position(self) -> Position:
@@ -33,9 +40,12 @@ class AsyncView:
         return (await self.get_all([key])).get(encode(key))
 
     async def get_all(self, keys: Iterable[Data]) -> dict[bytes, Row]:
-        return await self._reader.get_all(keys)
+        wanted = set(map(encode, keys))
+        self._reads.add(keys=wanted)
+        return await self._reader.get_all(wanted)
 
     def scan(self, keys: Range | Data) -> AsyncIterator[Row]:
+        self._reads.add(ranges=[Range.of(keys)])
         return rows_of(self._reader.scan(keys))
 
 
@@ -44,15 +54,17 @@ class AsyncTransaction(AsyncView, BaseTransaction):
 
     def __init__(self, view: AsyncView) -> None:
         AsyncView.__init__(self, view._reader)
-        BaseTransaction.__init__(self, at_least=None)
+        BaseTransaction.__init__(self, at_least=None, view_reads=view._reads)
 
     async def get_all(self, keys: Iterable[Data]) -> dict[bytes, Row]:
-        wanted, check = self._note_keys(keys), self._row_check()
-        return {key: check(row) for key, row in (await super().get_all(wanted)).items()}
+        wanted, check = self._note_keys(keys), self._written.row_check(self._old_rows)
+        return {key: await check(row) for key, row in (await self._reader.get_all(wanted)).items()}
 
     def scan(self, keys: Range | Data) -> AsyncIterator[Row]:
-        rows, check = super().scan(self._note_range(keys)), self._row_check()
-        return (check(row) async for row in rows)
+        return _checked(rows_of(self._reader.scan(self._note_range(keys))), self._written.row_check(self._old_rows))
+
+    async def _old_rows(self, keys: Range) -> list[Row]:
+        return [row async for row in rows_of(self._reader.scan(keys))]
 
 
 class Unmirrored(View):
