@@ -1,9 +1,12 @@
 package ordinal_test
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
+	"iter"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -55,30 +58,94 @@ func TestPoolsConform(t *testing.T) {
 }
 
 type sampleTransaction struct {
-	Writes  []step
-	Groups  [][][]step
-	AtLeast int
-	Labels  map[string]string
-	Sent    []string
+	Snapshot []step
+	Writes   []step
+	Groups   [][][]step
+	AtLeast  int
+	Labels   map[string]string
+	Sent     []string
 }
 
 func TestTransactionsConform(t *testing.T) {
 	runCases(t, "transactions.json", func(t *testing.T, c sampleTransaction) {
 		replica := start(t, new(scripted))
 		must(commit(t, replica.connect(t), c.build))
-		sent := replica.commits[0]
-		sent.Session, sent.Sequence, sent.AcknowledgedThrough = nil, nil, nil
-		for _, group := range sent.Groups {
-			for _, alternative := range group.Alternatives {
-				for _, operation := range alternative.Operations {
-					operation.Blind = nil
+		c.checkSent(t, replica)
+	})
+}
+
+func TestReadsConform(t *testing.T) {
+	runCases(t, "reads.json", func(t *testing.T, c sampleTransaction) {
+		replica := start(t, new(scripted))
+		client, ctx := replica.connect(t), t.Context()
+		body := func(tx *ordinal.Txn) error {
+			for _, s := range c.Writes {
+				if !s.read(ctx, tx) {
+					write(&tx.Writes, []step{s})
 				}
 			}
+			sampleTransaction{Groups: c.Groups, AtLeast: c.AtLeast}.build(tx)
+			return nil
 		}
-		if want := parse(strings.Join(c.Sent, "\n"), new(pb.Transaction)); !proto.Equal(sent, want) {
-			t.Errorf("sent %v, want %v", sent, want)
+		if c.Snapshot != nil {
+			snapshot := must(client.Snapshot(ctx))
+			for _, s := range c.Snapshot {
+				if earlier := snapshot.Begin(); !s.read(ctx, snapshot) {
+					earlier.Delete("earlier")
+					must(client.Commit(ctx, earlier))
+				}
+			}
+			tx := snapshot.Begin()
+			check(body(tx))
+			must(client.Commit(ctx, tx))
+		} else if _, err := client.Transact(ctx, body); c.Sent == nil {
+			equal(t, errors.Is(err, ordinal.ErrInvalid) && strings.Contains(err.Error(), "read it first"), true)
+			equal(t, len(replica.commits), 0)
+			return
 		}
+		c.checkSent(t, replica)
 	})
+}
+
+type reader interface {
+	Get(context.Context, string) (ordinal.Row, error)
+	Scan(context.Context, ordinal.Range) iter.Seq2[ordinal.Row, error]
+}
+
+// read reports whether the step is a read. It ignores errors, because they must make the commit fail.
+func (s step) read(ctx context.Context, from reader) bool {
+	switch s.Do {
+	case "get":
+		from.Get(ctx, s.Key)
+	case "scan":
+		for range from.Scan(ctx, ordinal.Prefix(s.Prefix)) {
+		}
+	default:
+		return false
+	}
+	return true
+}
+
+func (s *scripted) FindMoment(context.Context, *pb.FindMomentRequest) (*pb.FindMomentReply, error) {
+	return parse("found { order: 5 } history: 3", new(pb.FindMomentReply)), nil
+}
+
+func (s *scripted) Read(_ context.Context, request *pb.ReadRequest) (*pb.ReadReply, error) {
+	reply := parse(string(must(os.ReadFile("../conformance/reads.txtpb"))), new(pb.ReadReply))
+	reply.Rows = slices.DeleteFunc(reply.Rows, func(row *pb.Row) bool {
+		key, span := string(row.GetKey()), request.GetRange()
+		isNamed := slices.ContainsFunc(request.GetKeys(), func(named []byte) bool { return string(named) == key })
+		return !isNamed && (key < string(span.GetStart()) || key >= string(span.GetEnd()))
+	})
+	return reply, nil
+}
+
+func (c sampleTransaction) checkSent(t *testing.T, replica *scripted) {
+	sent := replica.commits[len(replica.commits)-1]
+	sent.Session, sent.Sequence, sent.AcknowledgedThrough = nil, nil, nil
+	if want := parse(strings.Join(c.Sent, "\n"), new(pb.Transaction)); !proto.Equal(sent, want) {
+		t.Errorf("sent %v, want %v", sent, want)
+	}
 }
 
 func (c sampleTransaction) build(tx *ordinal.Txn) {

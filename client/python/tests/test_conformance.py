@@ -20,12 +20,14 @@ from ordinal.store import (
     RefusedError,
     StoreError,
     Transaction,
+    View,
     Writes,
     _replicas,
 )
 from ordinal.store._wire import Message, message, message_type
 
 Json = dict[str, Any]
+FOLDER = Path(__file__).parents[2] / "conformance"
 CODES = {
     "LOST": "UNAVAILABLE",
     "NOT_LEADER": "UNAVAILABLE",
@@ -37,7 +39,7 @@ CODES = {
 
 
 def cases(file: str) -> pytest.MarkDecorator:
-    loaded = json.loads((Path(__file__).parents[2] / "conformance" / file).read_text(encoding="utf-8"))
+    loaded = json.loads((FOLDER / file).read_text(encoding="utf-8"))
     return pytest.mark.parametrize("case", loaded, ids=[each["name"] for each in loaded])
 
 
@@ -62,6 +64,15 @@ class Replica:
             fail(context, self.replies.pop(0))
         return message("CommitReply", committed={"order": 7}).SerializeToString()
 
+    def find_moment(self, request: bytes, context: Any) -> Message:
+        return message("FindMomentReply", found={"order": 5}, history=3).SerializeToString()
+
+    def read(self, request: bytes, context: Any) -> Message:
+        asked = message_type("ReadRequest").FromString(request)
+        every = text_format.Parse((FOLDER / "reads.txtpb").read_text(encoding="utf-8"), message("ReadReply"))
+        rows = [row for row in every.rows if row.key in asked.keys or asked.range.start <= row.key < asked.range.end]
+        return message("ReadReply", order=every.order, history=every.history, rows=rows).SerializeToString()
+
     def subscribe(self, request: bytes, context: Any) -> Iterator[bytes]:
         while self.replies and (reply := self.replies.pop(0)) != "LOST":
             yield text_format.Parse(reply, message("SubscribeReply")).SerializeToString()
@@ -84,6 +95,8 @@ def connect(replica: Replica) -> Iterator[Client]:
     calls = {
         "OpenSession": grpc.unary_unary_rpc_method_handler(replica.open),
         "Commit": grpc.unary_unary_rpc_method_handler(replica.commit),
+        "FindMoment": grpc.unary_unary_rpc_method_handler(replica.find_moment),
+        "Read": grpc.unary_unary_rpc_method_handler(replica.read),
         "Subscribe": grpc.unary_stream_rpc_method_handler(replica.subscribe),
     }
     server = grpc.server(ThreadPoolExecutor(2), [grpc.method_handlers_generic_handler("ordinal.store.v1.Store", calls)])
@@ -169,17 +182,53 @@ def write(writes: Writes, steps: list[Json]) -> Writes:
     return writes
 
 
-@cases("transactions.json")
-def test_transactions_conform(case: Json) -> None:
-    write(transaction := Transaction(at_least=case.get("atLeast")), case.get("writes", []))
+def read(view: View, step: Json) -> bool:
+    """Returns whether the step is a read."""
+    if step["do"] == "get":
+        view.get(step["key"])
+    elif step["do"] == "scan":
+        list(view.scan(step["prefix"]))
+    return step["do"] in ("get", "scan")
+
+
+def build(transaction: Transaction, case: Json) -> Transaction:
+    for step in case.get("writes", ()):
+        if not read(transaction, step):
+            take(transaction, step)
     for group in case.get("groups", ()):
         transaction.one_of(*(write(Writes(), steps) for steps in group))
     for name, value in case.get("labels", {}).items():
         transaction.label(name, value)
-    with connect(replica := Replica([])) as client:
-        client.commit(transaction)
+    return transaction
+
+
+def check_sent(replica: Replica, case: Json) -> None:
     for field in ("session", "sequence", "acknowledged_through"):
-        replica.sent[0].ClearField(field)
-    sent = text_format.MessageToString(replica.sent[0]).replace("blind: true", "")
-    expected = text_format.Parse("\n".join(case["sent"]), message("Transaction"))
-    assert text_format.Parse(sent, message("Transaction")) == expected
+        replica.sent[-1].ClearField(field)
+    assert replica.sent[-1] == text_format.Parse("\n".join(case["sent"]), message("Transaction"))
+
+
+@cases("transactions.json")
+def test_transactions_conform(case: Json) -> None:
+    with connect(replica := Replica([])) as client:
+        client.commit(build(Transaction(at_least=case.get("atLeast")), case))
+    check_sent(replica, case)
+
+
+@cases("reads.json")
+def test_reads_conform(case: Json) -> None:
+    with connect(replica := Replica([])) as client:
+        if "sent" not in case:
+            with pytest.raises(ValueError, match="read it first"):
+                client.transact(lambda transaction: build(transaction, case))
+            assert not replica.sent
+            return
+        if "snapshot" in case:
+            snapshot = client.snapshot()
+            for step in case["snapshot"]:
+                if not read(snapshot, step):
+                    client.commit(Transaction(snapshot).delete("earlier"))
+            client.commit(build(Transaction(snapshot, at_least=case.get("atLeast")), case))
+        else:
+            client.transact(lambda transaction: build(transaction, case))
+    check_sent(replica, case)

@@ -1,5 +1,6 @@
 package dev.ordinal.client;
 
+import dev.ordinal.common.Internal;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -21,9 +22,17 @@ import java.util.function.Consumer;
  */
 public interface Mirror extends AutoCloseable {
   /**
-   * The current view, without waiting. Before the first load it is empty, at {@link OrderId#NONE}.
+   * The newest view. It waits only for the first load.
+   *
+   * @throws OrdinalException if that load fails, as {@link #awaitLoaded} does
    */
   View view();
+
+  /** As {@link #view}, but it never waits. Before the first load it is at {@link OrderId#NONE}. */
+  @Internal
+  default View peek() {
+    return view();
+  }
 
   /** Completes, on the mirror's thread, with a view at {@code order} or later. */
   CompletableFuture<View> awaitOrder(OrderId order);
@@ -70,8 +79,8 @@ public interface Mirror extends AutoCloseable {
 
   /**
    * The rows of a mirror at one order ID: immutable, sorted and thread-safe. A view never asks the
-   * store, so it has no rows outside the mirror's prefixes. The first read that lies wholly outside
-   * them logs a warning.
+   * store, so a read throws {@link IllegalArgumentException} if its key, or any part of its range,
+   * is outside the mirror's prefixes.
    */
   interface View extends ReadView {
     int size();

@@ -4,18 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The keys that a mirror holds: those under its prefixes, but not under the excluded one. */
 final class MirrorScope {
-  private static final Logger LOG = LoggerFactory.getLogger(MirrorScope.class);
-
   private final List<Key> prefixes;
   private final @Nullable Key excluded;
-  private final AtomicBoolean warned = new AtomicBoolean();
 
   /** The keys at which {@link #contains} may change its answer. */
   private final NavigableSet<Key> boundaries = new TreeSet<>();
@@ -78,28 +72,22 @@ final class MirrorScope {
     return parts;
   }
 
-  void warnIfOutside(Key key) {
+  void requireInside(Key key) {
     if (!contains(key)) {
-      warnOnce(key);
+      throw outside(key);
     }
   }
 
-  /** A range that is partly inside is no mistake: programs scan all keys to list a mirror. */
-  void warnIfOutside(KeyRange range) {
-    if (!contains(range.start()) && split(range).size() == 1) {
-      warnOnce(range);
+  void requireInside(KeyRange range) {
+    if (!contains(range.start()) || split(range).size() > 1) {
+      throw outside(range);
     }
   }
 
-  private void warnOnce(Object read) {
-    if (!warned.getAndSet(true)) {
-      LOG.atWarn()
-          .addKeyValue("read", read)
-          .addKeyValue("prefixes", excluded == null ? prefixes : prefixes + " without " + excluded)
-          .setCause(new IllegalArgumentException("the read is here"))
-          .log(
-              "a read outside a mirror finds nothing, whatever the store has; add the prefix to"
-                  + " the mirror, or read in transact(mirror, body)");
-    }
+  private IllegalArgumentException outside(Object read) {
+    return new IllegalArgumentException(
+        ("the mirror of %s%s lacks %s; read within its prefixes, add a prefix, or read in"
+                + " transact(mirror, body)")
+            .formatted(prefixes, excluded == null ? "" : " without " + excluded, read));
   }
 }

@@ -2,31 +2,48 @@ package dev.ordinal.client;
 
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of a mirror at one order ID, in a persistent tree that shares structure with later
  * views. So a view is free to take, and a slow reader never delays the feed.
  */
-record MirrorView(MirrorScope scope, HistoryId history, OrderId order, RowTree rows)
-    implements Mirror.View {
+record MirrorView(
+    MirrorScope scope, HistoryId history, OrderId order, RowTree rows, @Nullable ViewReads reads)
+    implements Mirror.View, ViewReads.Source {
+
+  MirrorView(MirrorScope scope, HistoryId history, OrderId order, RowTree rows) {
+    this(scope, history, order, rows, scope.excluded() == null ? new ViewReads() : null);
+  }
 
   /** The view before the first load. */
   static MirrorView empty(MirrorScope scope) {
     return new MirrorView(scope, HistoryId.ANY, OrderId.NONE, RowTree.EMPTY);
   }
 
+  /** The same rows for another reader, whose transactions depend only on its own reads. */
+  MirrorView unread() {
+    return new MirrorView(scope, history, order, rows);
+  }
+
   @Override
   public Optional<Row> get(Key key) {
     Row row = rows.get(key);
     if (row == null) {
-      scope.warnIfOutside(key);
+      scope.requireInside(key);
+    }
+    if (reads != null) {
+      reads.add(key);
     }
     return Optional.ofNullable(row);
   }
 
   @Override
   public Stream<Row> scan(KeyRange range) {
-    scope.warnIfOutside(range);
+    scope.requireInside(range);
+    if (reads != null) {
+      reads.add(range);
+    }
     return rows.scan(range);
   }
 

@@ -32,7 +32,7 @@ final class PlacementRounds {
     this.client = client;
     this.host = client.host();
     this.watch = watch;
-    this.machines = new Machines(watch.view());
+    this.machines = new Machines(watch.peek());
     this.choice = new MachineChoice(machines, host.random());
   }
 
@@ -61,7 +61,7 @@ final class PlacementRounds {
 
   /** Runs one round. Returns whether the next one should follow at once. */
   boolean run() {
-    machines.follow(watch.view());
+    machines.follow(watch.peek());
     pending.forEach(each -> each.checkReservation(machines));
     List<Entry> batch = plan();
     OrderId outcomes = batch.isEmpty() ? OrderId.NONE : commit(batch);

@@ -40,7 +40,7 @@ final class ReadThroughView implements ReadView {
 
   @Override
   public Optional<Row> get(Key key) {
-    return sourceOf(key).get(key);
+    return isMirrored(key) ? Optional.ofNullable(mirrored.rows().get(key)) : store.get(key);
   }
 
   @Override
@@ -69,11 +69,7 @@ final class ReadThroughView implements ReadView {
   }
 
   private Stream<Row> scanPart(KeyRange part) {
-    return sourceOf(part.start()).scan(part);
-  }
-
-  private ReadView sourceOf(Key key) {
-    return isMirrored(key) ? mirrored : store;
+    return isMirrored(part.start()) ? mirrored.rows().scan(part) : store.scan(part);
   }
 
   private boolean isMirrored(Key key) {

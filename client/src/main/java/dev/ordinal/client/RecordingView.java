@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,16 +19,21 @@ import org.jspecify.annotations.Nullable;
  * several threads, as a parallel stream does. Nothing changes after the body has ended.
  */
 final class RecordingView implements TransactionView {
+  private static final Consumer<Row> NO_CHECK = row -> {};
+
   private final ReadView source;
   private final Set<Key> keys = new LinkedHashSet<>();
   private final Set<KeyRange> ranges = new LinkedHashSet<>();
   private final List<Guard> guards = new ArrayList<>();
   private final List<Operation> operations = new ArrayList<>();
   private final Map<String, String> labels = new LinkedHashMap<>();
+  private final Footprint written;
+  private boolean refusesWrittenRows = true;
   private boolean ended;
 
   RecordingView(ReadView source) {
     this.source = source;
+    this.written = new Footprint(source, operations);
   }
 
   <T extends @Nullable Object> T run(Function<TransactionView, T> body) {
@@ -40,10 +46,22 @@ final class RecordingView implements TransactionView {
     }
   }
 
-  private synchronized void recordRead(Runnable addition) {
-    if (!ended) {
-      addition.run();
+  /** Returns the check of the rows that the read finds. */
+  private synchronized Consumer<Row> recordRead(Runnable requireUnwritten, Runnable addition) {
+    if (ended) {
+      return NO_CHECK;
     }
+    addition.run();
+    if (!refusesWrittenRows || operations.isEmpty()) {
+      return NO_CHECK;
+    }
+    requireUnwritten.run();
+    return written.rowCheck();
+  }
+
+  @Override
+  public synchronized void allowReadsOfOldState() {
+    refusesWrittenRows = false;
   }
 
   private synchronized void recordWrite(Object what, Runnable addition) {
@@ -67,20 +85,30 @@ final class RecordingView implements TransactionView {
 
   @Override
   public Optional<Row> get(Key key) {
-    recordRead(() -> keys.add(key));
-    return source.get(key);
+    Consumer<Row> check = recordRead(() -> written.requireUnwritten(key), () -> keys.add(key));
+    Optional<Row> row = source.get(key);
+    row.ifPresent(check);
+    return row;
   }
 
   @Override
   public Map<Key, Row> getAll(Collection<Key> wanted) {
-    recordRead(() -> keys.addAll(wanted));
-    return source.getAll(wanted);
+    Consumer<Row> check =
+        recordRead(() -> wanted.forEach(written::requireUnwritten), () -> keys.addAll(wanted));
+    Map<Key, Row> rows = source.getAll(wanted);
+    rows.values().forEach(check);
+    return rows;
   }
 
   @Override
   public Stream<Row> scan(KeyRange range) {
-    recordRead(() -> ranges.add(range));
-    return source.scan(range);
+    Consumer<Row> check =
+        recordRead(() -> written.requireUnwritten(range), () -> ranges.add(range));
+    // A stream may skip a peek, for example to count its rows.
+    return source.scan(range).filter(row -> {
+      check.accept(row);
+      return true;
+    });
   }
 
   @Override
@@ -167,7 +195,8 @@ final class RecordingView implements TransactionView {
   /** What was collected; blind if nothing was read. */
   Transaction transaction() {
     boolean blind = keys.isEmpty() && ranges.isEmpty();
-    Transaction.Builder transaction = blind ? Transaction.blind() : Transaction.reading(source);
+    Transaction.Builder transaction =
+        blind ? Transaction.blind() : Transaction.reading(source.history(), source.order());
     keys.forEach(transaction::read);
     ranges.forEach(transaction::read);
     guards.forEach(transaction::require);

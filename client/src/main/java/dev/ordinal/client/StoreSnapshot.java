@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A snapshot that reads from the store, page by page. The first reply fixes the order ID. */
-final class StoreSnapshot implements Snapshot {
+final class StoreSnapshot implements Snapshot, ViewReads.Source {
   /** Read only for the order ID in the reply. The store allows that to anybody with a right. */
   static final Key PROBE = Key.of(new byte[1]);
 
@@ -39,6 +39,7 @@ final class StoreSnapshot implements Snapshot {
   private final Map<Key, Optional<Row>> known;
 
   private final AtomicReference<@Nullable CompletableFuture<Pin>> pin = new AtomicReference<>();
+  private final ViewReads reads = new ViewReads();
 
   /**
    * @param route which replica to ask first; every replica can answer
@@ -116,6 +117,11 @@ final class StoreSnapshot implements Snapshot {
   }
 
   @Override
+  public ViewReads reads() {
+    return reads;
+  }
+
+  @Override
   public HistoryId history() {
     return pinned().history();
   }
@@ -136,7 +142,7 @@ final class StoreSnapshot implements Snapshot {
 
   CompletableFuture<Pin> pinAsync() {
     CompletableFuture<Pin> present = pin.get();
-    return present == null ? getAllAsync(List.of(PROBE)).thenCompose(rows -> pinAsync()) : present;
+    return present == null ? read(request(List.of(PROBE))).thenCompose(rows -> pinAsync()) : present;
   }
 
   @Override
@@ -151,6 +157,7 @@ final class StoreSnapshot implements Snapshot {
 
   @Override
   public CompletableFuture<OptionalLong> leaseOfAsync(Key key) {
+    reads.add(key);
     return read(request(List.of(key)))
         .thenApply(reply ->
             reply.getRowsList().stream()
@@ -166,6 +173,7 @@ final class StoreSnapshot implements Snapshot {
 
   @Override
   public CompletableFuture<Optional<KeyInfo>> infoAsync(Key key) {
+    reads.add(key);
     return read(request(List.of(key)))
         .thenApply(reply ->
             reply.getRowsList().stream()
@@ -177,13 +185,14 @@ final class StoreSnapshot implements Snapshot {
   @Override
   public Map<Key, Row> getAll(Collection<Key> keys) {
     return known.keySet().containsAll(keys)
-        ? inOrder(keys, knownRows(keys))
+        ? getAllAsync(keys).join()
         : calls.await(() -> getAllAsync(keys));
   }
 
   @Override
   public CompletableFuture<Map<Key, Row>> getAllAsync(Collection<Key> wanted) {
     List<Key> keys = List.copyOf(wanted); // The caller may reuse its collection.
+    reads.addAll(keys);
     Map<Key, Row> found = knownRows(keys);
     List<Key> unknown = keys.stream().filter(key -> !known.containsKey(key)).toList();
     return unknown.isEmpty()
@@ -234,6 +243,7 @@ final class StoreSnapshot implements Snapshot {
 
   @Override
   public Stream<Row> scan(KeyRange range) {
+    reads.add(range);
     return scan(ReadRequest.newBuilder().setRange(RowCodec.range(range)).build(), RowCodec::row);
   }
 
@@ -242,6 +252,7 @@ final class StoreSnapshot implements Snapshot {
     if (pageRows < 1) {
       throw new IllegalArgumentException("pageRows must be at least 1, was " + pageRows);
     }
+    reads.add(range);
     return scan(
         ReadRequest.newBuilder().setRange(RowCodec.range(range)).setLimit(pageRows).build(),
         RowCodec::row);
@@ -249,6 +260,7 @@ final class StoreSnapshot implements Snapshot {
 
   @Override
   public long count(KeyRange range) {
+    reads.add(range);
     ReadRequest keys =
         ReadRequest.newBuilder().setRange(RowCodec.range(range)).setKeysOnly(true).build();
     return scan(keys, Function.identity()).count();
@@ -256,11 +268,13 @@ final class StoreSnapshot implements Snapshot {
 
   @Override
   public Stream<LeasedRow> scanWithLeases(KeyRange range) {
+    reads.add(range);
     return scan(ReadRequest.newBuilder().setRange(RowCodec.range(range)).build(), RowCodec::leased);
   }
 
   @Override
   public Map<Key, LeasedRow> getAllWithLeases(Collection<Key> keys) {
+    reads.addAll(keys);
     Map<Key, LeasedRow> found = new HashMap<>();
     if (!keys.isEmpty()) {
       scan(request(keys), RowCodec::leased).forEach(each -> found.put(each.row().key(), each));

@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +30,7 @@ final class ViewWaits<V> {
   /** Null while the follower loads. */
   private @Nullable Reached<V> reached;
 
-  private record Reached<V>(HistoryId history, OrderId order, V view) {}
+  private record Reached<V>(HistoryId history, OrderId order, Supplier<V> view) {}
 
   /**
    * @param current fetches an order ID that covers every acknowledged commit
@@ -53,12 +55,26 @@ final class ViewWaits<V> {
     return wait;
   }
 
+  /** Blocks until there is a view. The follower ends the wait if the store does not serve it. */
+  V awaitFirst() {
+    CompletableFuture<V> first = awaitOrder(OrderId.NONE);
+    try {
+      return first.get();
+    } catch (ExecutionException e) {
+      throw OrdinalException.of(e);
+    } catch (InterruptedException e) {
+      throw OrdinalException.interrupted(e);
+    } finally {
+      first.cancel(false);
+    }
+  }
+
   private void begin(OrderId order, CompletableFuture<V> wait) {
     boolean unused =
         feed.run(() -> {
           onWait.run();
           if (reached != null && !reached.order.isBefore(order)) {
-            wait.complete(reached.view);
+            wait.complete(reached.view.get());
           } else {
             add(order, wait);
             feed.askAgainIfRefused();
@@ -121,11 +137,11 @@ final class ViewWaits<V> {
   }
 
   /** Completes the waits for {@code order} and for all order IDs before it. */
-  void reached(HistoryId history, OrderId order, V view) {
+  void reached(HistoryId history, OrderId order, Supplier<V> view) {
     reached = new Reached<>(history, order, view);
     while (!waiting.isEmpty() && !order.isBefore(waiting.firstKey())) {
       Map.Entry<OrderId, Set<CompletableFuture<V>>> first = waiting.pollFirstEntry();
-      first.getValue().forEach(wait -> wait.complete(view));
+      first.getValue().forEach(wait -> wait.complete(view.get()));
     }
   }
 

@@ -73,9 +73,8 @@
  * <pre>{@code
  * Mirror nodes = client.mirror(List.of(Key.of("node/")));
  * Mirror.View view = nodes.awaitOrder(outcome.orThrow().order()).join();
- * Outcome next =
- *     client.commit(
- *         Transaction.reading(view).read(n1).put(Key.of("seen"), Value.of("yes")).build());
+ * Value isUp = Value.of(view.get(n1).isPresent() ? "yes" : "no");
+ * Outcome next = client.commit(Transaction.reading(view).put(Key.of("up"), isUp).build());
  * }</pre>
  *
  * <p><b>A timeout is not a failure.</b> {@link dev.ordinal.client.Outcome.Unknown} may have taken

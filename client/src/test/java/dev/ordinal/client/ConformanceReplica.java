@@ -12,6 +12,13 @@ import dev.ordinal.proto.store.v1.StoreGrpc;
 import dev.ordinal.proto.store.v1.SubscribeReply;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
 import dev.ordinal.proto.store.v1.TaggedTransaction;
+import com.google.protobuf.ByteString;
+import dev.ordinal.proto.store.v1.ReadReply;
+import dev.ordinal.proto.store.v1.ReadRequest;
+import dev.ordinal.proto.store.v1.Transaction;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Predicate;
 import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
@@ -48,6 +55,7 @@ final class ConformanceReplica extends StoreGrpc.StoreImplBase implements AutoCl
   private final Queue<String> script;
   private final Map<Long, Integer> sessionsByNonce = new ConcurrentHashMap<>();
   private final List<String> numbers = new CopyOnWriteArrayList<>();
+  private final List<Transaction> transactions = new CopyOnWriteArrayList<>();
   private final Server server;
 
   ConformanceReplica(List<String> replies) {
@@ -67,6 +75,35 @@ final class ConformanceReplica extends StoreGrpc.StoreImplBase implements AutoCl
   /** The session, sequence and acknowledged sequence of each attempt. */
   List<String> numbers() {
     return numbers;
+  }
+
+  List<Transaction> transactions() {
+    return transactions;
+  }
+
+  @Override
+  public void read(ReadRequest request, StreamObserver<ReadReply> replies) {
+    ReadReply all;
+    try {
+      all = parse(Files.readString(Path.of("conformance", "reads.txtpb")), ReadReply.class);
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+    Predicate<ByteString> isWanted = request.getKeysList()::contains;
+    if (request.hasRange()) {
+      KeyRange range =
+          KeyRange.between(
+              Key.of(request.getRange().getStart()), Key.of(request.getRange().getEnd()));
+      isWanted = key -> range.contains(Key.of(key));
+    }
+    ReadReply.Builder reply = all.toBuilder().clearRows();
+    for (var row : all.getRowsList()) {
+      if (isWanted.test(row.getKey())) {
+        reply.addRows(row);
+      }
+    }
+    replies.onNext(reply.build());
+    replies.onCompleted();
   }
 
   @Override
@@ -106,6 +143,7 @@ final class ConformanceReplica extends StoreGrpc.StoreImplBase implements AutoCl
 
   private void answer(TaggedTransaction tagged, StreamObserver<CommitReplyFrame> replies) {
     var sent = tagged.getTransaction();
+    transactions.add(sent);
     numbers.add(sent.getSession() + "/" + sent.getSequence() + "/" + sent.getAcknowledgedThrough());
     String reason = Objects.requireNonNullElse(script.poll(), "");
     if (reason.equals(LOST)) {

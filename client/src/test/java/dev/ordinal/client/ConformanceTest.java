@@ -1,6 +1,7 @@
 package dev.ordinal.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import com.google.protobuf.TextFormat;
 import java.nio.file.Path;
@@ -24,6 +25,10 @@ class ConformanceTest {
 
   static Stream<Named<JsonNode>> transactions() {
     return cases("transactions.json");
+  }
+
+  static Stream<Named<JsonNode>> reads() {
+    return cases("reads.json");
   }
 
   static Stream<Named<JsonNode>> pools() {
@@ -53,6 +58,29 @@ class ConformanceTest {
   }
 
   @ParameterizedTest
+  @MethodSource("reads")
+  void readsConform(JsonNode sample) throws Exception {
+    try (ConformanceReplica replica = new ConformanceReplica(List.of());
+        OrdinalClient client = connect(replica)) {
+      if (!sample.has("sent")) {
+        assertThatIllegalStateException()
+            .isThrownBy(() -> client.transact(view -> SampleTransactions.run(sample, view)))
+            .withMessageContaining("read it first");
+        assertThat(replica.transactions()).isEmpty();
+        return;
+      }
+      if (sample.has("snapshot")) {
+        client.commit(SampleTransactions.build(sample, client.snapshot())).orThrow();
+      } else {
+        client.transact(view -> SampleTransactions.run(sample, view)).orThrow();
+      }
+      var sent = replica.transactions().get(0).toBuilder();
+      assertThat(sent.clearSession().clearSequence().clearAcknowledgedThrough().build())
+          .isEqualTo(parse(String.join("\n", texts(sample, "sent"))));
+    }
+  }
+
+  @ParameterizedTest
   @MethodSource("pools")
   void poolsConform(JsonNode sample) throws Exception {
     try (ConformanceReplica replica = new ConformanceReplica(texts(sample, "replies"));
@@ -67,7 +95,7 @@ class ConformanceTest {
   }
 
   private static OrdinalClient connect(ConformanceReplica replica) {
-    return OrdinalClient.builder(List.of(replica.address())).commitTimeout(PATIENCE).build();
+    return OrdinalClient.builder(List.of(replica.address())).commitTimeout(PATIENCE).readTimeout(PATIENCE).build();
   }
 
   private static String verdictOf(Outcome outcome) {

@@ -96,7 +96,7 @@ class MirrorTest {
   }
 
   private static List<String> contents(ReadView view) {
-    return view.scan(KeyRange.all())
+    return view.scan(KeyRange.prefix("node/"))
         .map(row -> row.key().text() + "=" + row.value().text())
         .toList();
   }
@@ -271,7 +271,7 @@ class MirrorTest {
     try (OrdinalClient patient = builder.mirrorDelay(Duration.ofMillis(250)).build();
         Mirror delayed = patient.mirror(List.of(Key.of("node/")))) {
       assertThat(subscribed(2).getBatchMillis()).isEqualTo(250);
-      assertThat(delayed.view().size()).isZero();
+      assertThat(delayed.peek().size()).isZero();
     }
     assertThatThrownBy(() -> builder.mirrorDelay(Duration.ofSeconds(2)))
         .hasMessage("mirrorDelay must be from 0 to 1 s, was PT2S");
@@ -289,12 +289,14 @@ class MirrorTest {
             record(12, put("node/a", "1", 0), put("node/old/b", "2", 7)))) {
       state.accept(FeedMessage.decode(reply.toByteArray()));
     }
-    assertThat(contents(state.view())).containsExactly("node/a=1");
+    assertThat(state.view().rows().scan(KeyRange.all()))
+        .map(Row::key)
+        .containsExactly(Key.of("node/a"));
   }
 
   @Test
   void aMirrorFreesItsFirstView() {
-    WeakReference<Mirror.View> first = new WeakReference<>(mirror.view());
+    WeakReference<Mirror.View> first = new WeakReference<>(mirror.peek());
     store.publish(record(11, put("node/a", "3", 4)));
     await()
         .until(() -> {

@@ -7,14 +7,55 @@ import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
-/** Builds the transactions of client/conformance/transactions.json. */
+/** Builds the transactions of the cases in client/conformance. */
 final class SampleTransactions {
   private SampleTransactions() {}
 
   static Transaction build(JsonNode sample) {
-    Transaction.Builder transaction = Transaction.blind();
+    return build(sample, Transaction.blind());
+  }
+
+  /** Takes the steps of a case in reads.json on {@code snapshot}, and builds its transaction. */
+  static Transaction build(JsonNode sample, Snapshot snapshot) {
+    for (JsonNode step : sample.path("snapshot")) {
+      if (!read(new SampleStep(step), snapshot)) {
+        var unused = Transaction.reading(snapshot).delete(Key.of("earlier")).build();
+      }
+    }
+    return build(sample, Transaction.reading(snapshot));
+  }
+
+  /** Takes the steps of a case in reads.json in a body. */
+  static boolean run(JsonNode sample, TransactionView view) {
+    for (JsonNode json : sample.path("writes")) {
+      SampleStep step = new SampleStep(json);
+      if (!read(step, view)) {
+        view.operation(operation(step));
+      }
+    }
+    return true;
+  }
+
+  /** Returns whether the step is a read. */
+  private static boolean read(SampleStep step, ReadView view) {
+    if (step.verb().equals("get")) {
+      var unused = view.get(step.key());
+    } else if (step.verb().equals("scan")) {
+      var unused = view.scan(step.range()).count();
+    }
+    return List.of("get", "scan").contains(step.verb());
+  }
+
+  private static Transaction build(JsonNode sample, Transaction.Builder transaction) {
     if (sample.has("writes")) {
-      transaction.group(Group.builder().alternative(alternative(sample.path("writes"))).build());
+      Group.Builder group = Group.builder().alternative(alternative(sample.path("writes")));
+      for (JsonNode json : sample.path("writes")) {
+        SampleStep step = new SampleStep(json);
+        if (step.verb().equals("get")) {
+          group.read(step.key());
+        }
+      }
+      transaction.group(group.build());
     }
     for (JsonNode alternatives : sample.path("groups")) {
       Group.Builder group = Group.builder();
@@ -35,7 +76,7 @@ final class SampleTransactions {
       SampleStep step = new SampleStep(json);
       if (step.verb().startsWith("require")) {
         guards.add(guard(step));
-      } else {
+      } else if (!step.verb().equals("get")) {
         operations.add(operation(step));
       }
     }

@@ -10,7 +10,6 @@ import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.JournalRange;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
-import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Lease;
 import dev.ordinal.client.Lock;
 import dev.ordinal.client.Mirror;
@@ -246,16 +245,6 @@ class CallbacksIT {
 
   private void subscribeToAnotherHistory(Subscription.Handler handler) {
     client.subscribe(new HistoryId(mirror.view().history().value() + 1), start, List.of(), handler);
-  }
-
-  @Test
-  void aReadOutsideAMirrorIsLoggedOnce() {
-    assertThat(mirror.view().scan(KeyRange.all())).hasSize(1);
-    assertThat(mirror.view().get(Key.of("key/missing"))).isEmpty();
-    assertThat(warnings.lines("outside a mirror")).isEmpty();
-    assertThat(mirror.view().get(Key.of("other"))).isEmpty();
-    assertThat(mirror.view().scan(KeyRange.prefix("other"))).isEmpty();
-    assertThat(warnings.lines("outside a mirror")).hasSize(1);
   }
 
   @ParameterizedTest

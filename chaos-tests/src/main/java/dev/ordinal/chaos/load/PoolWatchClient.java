@@ -53,7 +53,7 @@ final class PoolWatchClient implements Callable<@Nullable Void> {
       while (context.rest(chance, LoadClient.REST_MILLIS_MAX)) {
         long began = System.nanoTime();
         PoolWatch.View current = waits ? awaitCurrent(watch) : null;
-        record(current == null ? watch.view() : current, current != null, began);
+        record(current == null ? watch.peek() : current, current != null, began);
       }
     }
     return null;

@@ -40,8 +40,8 @@ public final class Views implements AutoCloseable {
       PoolWatch watch = client.watchPools(PREFIXES);
       String owner = " of client " + number;
       views.add(new View("the subscription" + owner, progress.order()::get));
-      views.add(new View("the mirror" + owner, () -> mirror.view().order().value()));
-      views.add(new View("the pool watch" + owner, () -> watch.view().order().value()));
+      views.add(new View("the mirror" + owner, () -> mirror.peek().order().value()));
+      views.add(new View("the pool watch" + owner, () -> watch.peek().order().value()));
     }
   }
 

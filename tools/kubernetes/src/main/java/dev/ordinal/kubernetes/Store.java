@@ -94,7 +94,7 @@ final class Store implements AutoCloseable {
 
   /** The ledger as the mirror has it, without waiting. */
   Ledger cached() {
-    return new Ledger(prefix, connection.mirror().view());
+    return new Ledger(prefix, connection.mirror().peek());
   }
 
   /** The ledger with every commit so far. */

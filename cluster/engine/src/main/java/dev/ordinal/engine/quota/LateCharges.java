@@ -60,7 +60,7 @@ public record LateCharges(ClusterStore store, String cluster) {
         return refusal;
       }
       Transaction.Builder transaction =
-          Transaction.reading(seen.view()).policy(Policy.incremental());
+          seen.transaction().policy(Policy.incremental());
       due.forEach(task -> transaction.group(group(seen, task, isLimited)));
       if (store.isDone(Attribution.commitAsIs(store.client(), transaction.build()))) {
         return Optional.empty();

@@ -55,7 +55,7 @@ final class ArchiveReader {
 
   /** Returns an order ID by which all that is archived in {@code view} was written. */
   private OrderId version(ReadView view) {
-    ReadView mirrored = mirror == null ? null : mirror.view();
+    ReadView mirrored = mirror == null ? null : mirror.peek();
     return mirrored == null || mirrored.order().isBefore(view.order())
         ? view.order()
         : mirrored.get(ArchiveKeys.BYTES).map(Row::modifiedAt).orElse(OrderId.NONE);
@@ -63,7 +63,7 @@ final class ArchiveReader {
 
   /** Returns whether there is a mirror, and it lacks this key. */
   boolean isOutsideMirror(Key key) {
-    return mirror != null && (key.startsWith(ArchiveKeys.ROOT) || mirror.view().get(key).isEmpty());
+    return mirror != null && (key.startsWith(ArchiveKeys.ROOT) || mirror.peek().get(key).isEmpty());
   }
 
   boolean mayHaveRows(ReadView view) {

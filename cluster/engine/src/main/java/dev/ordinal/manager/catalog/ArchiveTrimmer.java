@@ -65,7 +65,7 @@ public record ArchiveTrimmer(Clusters store) {
           store
               .client()
               .commit(
-                  Transaction.reading(now)
+                  Transaction.reading(now.history(), now.order())
                       .read(ArchiveKeys.BYTES)
                       .deleteRange(Keys.ARCHIVE_SIZE.under())
                       .build());

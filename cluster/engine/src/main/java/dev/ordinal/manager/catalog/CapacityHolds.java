@@ -14,7 +14,7 @@ record CapacityHolds(ClusterStore store, OrdinalClient client) {
       Catalog seen, ReservationOwner who, SortedMap<String, Amount> wanted, Duration time) {
     CapacityHold held = CapacityHold.of(seen, who.cluster(), who.group());
     Transaction.Builder transaction =
-        Transaction.reading(seen.view()).read(who.shelf().key(who.record()));
+        seen.transaction().read(who.shelf().key(who.record()));
     if (!held.isEmpty()) {
       return store.isDone(
           client.commit(transaction.group(held.become(wanted, held.lease())).build()));
@@ -36,7 +36,7 @@ record CapacityHolds(ClusterStore store, OrdinalClient client) {
     CapacityHold held = CapacityHold.of(seen, cluster, group);
     if (!held.isEmpty()) {
       boolean _ =
-          store.isDone(client.commit(Transaction.reading(seen.view()).group(held.end()).build()));
+          store.isDone(client.commit(seen.transaction().group(held.end()).build()));
     }
   }
 }

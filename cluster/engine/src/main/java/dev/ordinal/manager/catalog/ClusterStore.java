@@ -75,7 +75,7 @@ public final class ClusterStore implements Clusters, AutoCloseable {
     this.mirror = client.mirrorExcept(Keys.ROOT, ArchiveKeys.ROOT);
     this.documents = new Documents(client.host().clock(), new ArchiveReader(client, mirror));
     this.tally = new LaunchTally(client.host().clock());
-    this.index = new CatalogIndex(documents, mirror.view());
+    this.index = new CatalogIndex(documents, mirror.peek());
     this.taskUpdates = new TaskUpdates(this, client);
     this.queueHeads = new QueueHeadRows(client);
     this.listeners = new MirrorListeners(mirror, index);

@@ -52,6 +52,7 @@ public final class Draft extends Catalog {
     super(view, documents);
     this.scheduler = scheduler;
     this.view = view;
+    view.allowReadsOfOldState();
   }
 
   @Internal

@@ -38,7 +38,7 @@ record Sweep(
   /** Keeps what was written since {@code seen}. What is refused waits for the next time. */
   private void delete(Catalog seen, List<Key> keys) {
     for (List<Key> some : Lists.partition(keys, FORGOTTEN_MAX)) {
-      Transaction.Builder deletions = Transaction.reading(seen.view());
+      Transaction.Builder deletions = seen.transaction();
       some.forEach(deletions::delete);
       boolean _ = store.isDone(client.commit(deletions.build()));
     }
@@ -69,7 +69,7 @@ record Sweep(
             .toList();
     if (!idle.isEmpty()) {
       Transaction.Builder deletions =
-          Transaction.reading(seen.view()).read(Keys.SHARING.key(cluster));
+          seen.transaction().read(Keys.SHARING.key(cluster));
       idle.forEach(deletions::delete);
       boolean _ = store.isDone(client.commit(deletions.build()));
     }

@@ -111,7 +111,7 @@ public record SecretStore(OrdinalClient client) {
       Value anew = Value.of(keys.encrypt(name, keys.decrypt(name, ciphertext(row.get()))));
       Outcome outcome =
           Attribution.commit(
-              client, Transaction.reading(snapshot).read(key(name)).put(key(name), anew));
+              client, Transaction.reading(snapshot).put(key(name), anew));
       if (!(outcome instanceof Outcome.Refused)) {
         var _ = outcome.orThrow();
       }

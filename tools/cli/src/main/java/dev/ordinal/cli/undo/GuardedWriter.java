@@ -249,7 +249,7 @@ public final class GuardedWriter {
       }
       hasCounters |= seen.content() instanceof Counter;
     }
-    return hasCounters || !pools.isEmpty() ? Transaction.reading(now) : Transaction.blind();
+    return hasCounters || !pools.isEmpty() ? Transaction.reading(now.history(), now.order()) : Transaction.blind();
   }
 
   /** The differences that were committed. */

@@ -48,7 +48,7 @@ public final class NodePools implements AutoCloseable {
     this.keys = IntStream.range(0, nodes).mapToObj(NodePools::key).toList();
     this.watch = client.watchPools(List.of(Key.of(PREFIX)), DELAY);
     this.copy = copy;
-    this.seen = watch.view();
+    this.seen = watch.peek();
   }
 
   /** Creates a pool for each capacity, and returns false if pools exist already. */

@@ -93,7 +93,7 @@ public record Ledger(String prefix, ReadView view) {
   /** Begins an epoch. A store that was formatted again may repeat its history, but not this ID. */
   public Transaction beginEpoch(String uniqueId) {
     Value state = Value.of(FILLING + view.history() + "/" + uniqueId);
-    return Transaction.reading(view).read(stateKey()).put(stateKey(), state).build();
+    return Transaction.reading(view.history(), view.order()).read(stateKey()).put(stateKey(), state).build();
   }
 
   public Transaction markReady() {
@@ -101,7 +101,7 @@ public record Ledger(String prefix, ReadView view) {
   }
 
   Transaction.Builder transaction() {
-    return Transaction.reading(view).require(Guard.valueEquals(stateKey(), Value.of(state())));
+    return Transaction.reading(view.history(), view.order()).require(Guard.valueEquals(stateKey(), Value.of(state())));
   }
 
   /**
