@@ -133,7 +133,9 @@ class ReleasedJobsIT {
     "e34bc3db, Job",
     "e34bc3db, Schedule",
     "fada8c13, Job",
-    "fada8c13, Schedule"
+    "fada8c13, Schedule",
+    "21a4c7b8, Job",
+    "21a4c7b8, Schedule"
   })
   void aTeamsLimitsSurviveWhenAReleaseWritesTheRowAgain(String release, String kind)
       throws Exception {
