@@ -6,7 +6,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -75,11 +74,6 @@ public final class Table {
    * the header. On a terminal, long cells are truncated instead of wrapped.
    */
   public String text() {
-    return text(Screen::columns);
-  }
-
-  /** {@code columns} supplies the maximum width; it is called only for a table wider than 80. */
-  public String text(IntSupplier columns) {
     boolean[] right = numbers;
     List<List<String>> lines = new ArrayList<>();
     if (right == null) {
@@ -95,7 +89,7 @@ public final class Table {
           lines.stream().mapToInt(row -> width(row.get(here))).reduce(widths[column], Math::max);
     }
     boolean[] aligned = right;
-    int[] shown = total(widths) <= COLUMNS_USUAL ? widths : fitting(columns.getAsInt(), right);
+    int[] shown = total(widths) <= COLUMNS_USUAL ? widths : fitting(Screen.columns(), right);
     return lines.stream()
         .map(row -> line(row, shown, aligned))
         .collect(Collectors.joining(System.lineSeparator()));

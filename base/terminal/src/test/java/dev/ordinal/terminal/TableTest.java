@@ -47,7 +47,7 @@ class TableTest {
   @Test
   void onATerminalTheWidestTextGivesWay() {
     Table table = new Table("KEY", "VALUE", "CHANGED AT").row("node/n1", "ü".repeat(90), 12);
-    assertThat(table.text(() -> 40).lines())
+    assertThat(Screen.runForCaller(40, table::text).lines())
         .allMatch(line -> line.length() <= 40)
         .last()
         .asString()

@@ -1,5 +1,7 @@
 package dev.ordinal.manager;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterators;
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.catalog.ChangeRecord;
@@ -9,12 +11,15 @@ import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.manager.remote.OneClusterVerb;
 import dev.ordinal.manager.remote.VerbContext;
+import dev.ordinal.terminal.Extent;
 import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Table;
 import dev.ordinal.terminal.Within;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +33,8 @@ import picocli.CommandLine.Option;
     sortOptions = false,
     description = "Lists who has changed what, run a command in a task, or been refused.")
 final class ChangesVerb extends OneClusterVerb {
+  private static final int RECORDS_A_PART = 1_000;
+
   private static final Pattern ID =
       Pattern.compile("\\b([0-9a-f]{8})(-[0-9a-f]{4}){3}-[0-9a-f]{12}\\b");
 
@@ -65,7 +72,7 @@ final class ChangesVerb extends OneClusterVerb {
   @Option(
       names = "--limit",
       paramLabel = "N",
-      description = "The most records to show (default: ${DEFAULT-VALUE}).")
+      description = "The most records to show" + Extent.LIMIT_HELP)
   private int limit = 100;
 
   @Mixin private JsonOption json = new JsonOption();
@@ -75,18 +82,38 @@ final class ChangesVerb extends OneClusterVerb {
     String cluster = cluster(context.rights(), ClusterRight.READ_CLUSTER);
     // The records of a deleted cluster stay readable.
     var _ = context.store().current().cluster(cluster).orElseThrow(EcsException::clusterNotFound);
-    List<ChangeSearch.Found> found =
-        search(cluster).newest(limit + 1, context.store(), context.rights());
-    List<ChangeSearch.Found> shown = found.stream().limit(limit).toList().reversed();
-    if (json.isOn()) {
-      shown.forEach(json::print);
-    } else {
-      out().println(shown.isEmpty() ? "no record matches" : table(shown).text());
+    ChangeSearch search = search(cluster);
+    if (Extent.of(json.isOn()).limit(spec(), "--limit", limit) > limit) {
+      print(search.all(context.store(), context.rights()));
+      return 0;
     }
+    List<ChangeSearch.Found> found = search.newest(limit + 1, context.store(), context.rights());
+    print(found.stream().limit(limit).toList().reversed().iterator());
     if (found.size() > limit) {
       err().println("There are older records. Raise --limit, or give --until.");
     }
     return 0;
+  }
+
+  private void print(Iterator<ChangeSearch.Found> records) {
+    if (!records.hasNext() && !json.isOn()) {
+      out().println("no record matches");
+    }
+    Table table = new Table("time", "caller", "kind", "operation", "resources", "detail");
+    // The output fails when a reader such as `head` has had enough.
+    while (records.hasNext() && !out().checkError()) {
+      // Records of one millisecond arrive in any order.
+      List<ChangeSearch.Found> part =
+          ImmutableList.sortedCopyOf(
+              Comparator.comparingLong(ChangeSearch.Found::order),
+              ImmutableList.copyOf(Iterators.limit(records, RECORDS_A_PART)));
+      if (json.isOn()) {
+        part.forEach(json::print);
+      } else {
+        part.forEach(each -> addTo(table, each.record()));
+        out().println(table.text());
+      }
+    }
   }
 
   private ChangeSearch search(String cluster) {
@@ -106,22 +133,20 @@ final class ChangesVerb extends OneClusterVerb {
         Long.MAX_VALUE);
   }
 
-  private static Table table(List<ChangeSearch.Found> shown) {
-    Table table = new Table("time", "caller", "kind", "operation", "resources", "detail");
-    for (ChangeSearch.Found each : shown) {
-      ChangeRecord record = each.record();
-      table.row(
-          Instant.ofEpochMilli(record.time().millis()).truncatedTo(ChronoUnit.SECONDS),
-          cell(record.caller()),
-          record.kind().word(),
-          cell(record.operation()),
-          record.resources().isEmpty() ? "-" : cell(Phrases.some(record.resources())),
-          cell(record.detail()));
-    }
-    return table;
+  private static void addTo(Table table, ChangeRecord record) {
+    List<String> names = record.resources();
+    table.row(
+        Instant.ofEpochMilli(record.time().millis()).truncatedTo(ChronoUnit.SECONDS),
+        cell(record.caller()),
+        record.kind().word(),
+        cell(record.operation()),
+        names.isEmpty()
+            ? "-"
+            : cell(Extent.ofText().choose(String.join(", ", names), Phrases.some(names))),
+        cell(record.detail()));
   }
 
   private static String cell(String text) {
-    return Printable.line(ID.matcher(text).replaceAll("$1"));
+    return Printable.line(Extent.ofText().choose(text, ID.matcher(text).replaceAll("$1")));
   }
 }

@@ -11,6 +11,7 @@ import dev.ordinal.manager.program.PlainErrors;
 import dev.ordinal.manager.remote.ClusterVerb;
 import dev.ordinal.manager.remote.CommandCall;
 import dev.ordinal.terminal.CommandLines;
+import dev.ordinal.terminal.Screen;
 import dev.ordinal.terminal.Verb;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -30,12 +31,12 @@ record CommandService(VerbService verbs, Supplier<EcsApi> api, UsageService usag
     CommandCall call = ChannelRequest.read(request, CommandCall.class);
     Verb verb = VerbClasses.create(call.verb(), Verb.class).orElse(null);
     if (verb instanceof TableVerb<?> listing && parses(listing, call)) {
-      list(listing, new ListingSource.InManager(api.get(), usage, caller, call.columns()), channel);
+      list(listing, caller, call.columns(), channel);
     } else if (verb instanceof ClusterVerb onStore && parses(onStore, call)) {
       Optional<CommandCall.Offer> offer = onStore.offer();
       if (offer.isPresent()) {
         channel.send(offer.get().toBytes());
-        verbs.run(caller, channel, onStore::runParsed);
+        verbs.run(caller, channel, call.columns(), onStore::runParsed);
       }
     }
   }
@@ -55,15 +56,21 @@ record CommandService(VerbService verbs, Supplier<EcsApi> api, UsageService usag
    * A listing only reads, so it runs before the offer. After a failure the caller asks the API,
    * which records a refusal, and it can try its other managers.
    */
-  private void list(TableVerb<?> listing, ListingSource.InManager source, MessageChannel channel)
+  private void list(TableVerb<?> listing, Caller caller, int columns, MessageChannel channel)
       throws ChannelException, InterruptedException {
     StringWriter rows = new StringWriter();
     StringWriter notes = new StringWriter();
-    if (listing.runParsed(source, new PrintWriter(rows), new PrintWriter(notes)) == 0) {
+    ListingSource source = new ListingSource.InManager(api.get(), usage, caller);
+    int code =
+        Screen.runForCaller(
+            columns,
+            () -> listing.runParsed(source, new PrintWriter(rows), new PrintWriter(notes)));
+    if (code == 0) {
       channel.send(new CommandCall.Offer(false, "").toBytes());
       verbs.run(
-          source.caller(),
+          caller,
           channel,
+          columns,
           (_, out, err) -> {
             out.append(rows.getBuffer()).flush();
             err.append(notes.getBuffer()).flush();

@@ -151,11 +151,11 @@ final class DryRunVerb extends StoreVerb {
     Table table = new Table("task", "group", "share", "precedence", "instance");
     victims.forEach(each ->
         table.row(
-            Phrases.shortId(each.task()),
+            IdCell.of(each.task()),
             each.group(),
             each.share(),
             each.precedence(),
-            Phrases.shortId(each.instance())));
+            IdCell.of(each.instance())));
     return table;
   }
 }

@@ -3,7 +3,6 @@ package dev.ordinal.manager;
 import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.diagnosis.QuarantineWords;
 import dev.ordinal.manager.inspect.InstanceSummary;
-import dev.ordinal.manager.inspect.Summaries;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Quarantine;
 import dev.ordinal.manager.model.Realm;
@@ -29,7 +28,7 @@ final class InstancesVerb extends TableVerb<InstanceSummary> {
   @Option(names = "--all", description = "Also deregistered instances.")
   private boolean all;
 
-  @Option(names = "--full-ids", description = "Print whole IDs, as the ECS API needs them.")
+  @Option(names = "--full-ids", description = "Print whole IDs also on a terminal.")
   private boolean fullIds;
 
   InstancesVerb() {
@@ -42,13 +41,16 @@ final class InstancesVerb extends TableVerb<InstanceSummary> {
   }
 
   @Override
-  Table table(Summaries<InstanceSummary> found, ListingSource source) {
-    Table table =
-        new Table(
-            "instance", "status", "agent", "tasks", "free CPU", "free MiB", "type", "zone", "host");
-    for (InstanceSummary row : found.rows()) {
+  Table table() {
+    return new Table(
+        "instance", "status", "agent", "tasks", "free CPU", "free MiB", "type", "zone", "host");
+  }
+
+  @Override
+  void addTo(Table table, List<InstanceSummary> rows, Moment now, ListingSource source) {
+    for (InstanceSummary row : rows) {
       table.row(
-          fullIds ? row.id() : Phrases.shortId(row.id()),
+          fullIds ? row.id() : IdCell.of(row.id()),
           row.status(),
           agent(row),
           row.tasks(),
@@ -58,7 +60,6 @@ final class InstancesVerb extends TableVerb<InstanceSummary> {
           Objects.requireNonNullElse(row.zone(), "-"),
           Objects.requireNonNullElse(row.host(), "-"));
     }
-    return table;
   }
 
   private static String agent(InstanceSummary row) {

@@ -4,11 +4,11 @@ import dev.ordinal.manager.agents.Caller;
 import dev.ordinal.manager.api.ApiRequest;
 import dev.ordinal.manager.api.EcsApi;
 import dev.ordinal.manager.channel.ChannelException;
+import dev.ordinal.manager.channel.MessageChannel;
 import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.metrics.UsageService;
 import dev.ordinal.manager.remote.RemoteCluster;
-import dev.ordinal.terminal.Screen;
 import java.util.Map;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
@@ -22,8 +22,8 @@ sealed interface ListingSource {
   /** Returns what tasks use, by their IDs. */
   Map<String, TaskUsage> usage(TaskUsage.Query query) throws ChannelException, InterruptedException;
 
-  /** Returns the width of the caller's terminal. */
-  int columns();
+  /** Opens a channel to a {@link ListingService}. */
+  MessageChannel open(ListingService.Request request) throws ChannelException, InterruptedException;
 
   /** Asks a manager over the network. */
   record AtCaller(RemoteCluster cluster) implements ListingSource {
@@ -39,14 +39,14 @@ sealed interface ListingSource {
     }
 
     @Override
-    public int columns() {
-      return Screen.columns();
+    public MessageChannel open(ListingService.Request request)
+        throws ChannelException, InterruptedException {
+      return cluster.channels().open(ListingService.KIND, request);
     }
   }
 
   /** Asks the same services of this manager, with the rights of the caller. */
-  record InManager(EcsApi api, UsageService agents, Caller caller, int columns)
-      implements ListingSource {
+  record InManager(EcsApi api, UsageService agents, Caller caller) implements ListingSource {
     @Override
     public JsonNode call(String operation, Object query) {
       JsonMapper mapper = Times.SECONDS.mapper();
@@ -59,6 +59,12 @@ sealed interface ListingSource {
     public Map<String, TaskUsage> usage(TaskUsage.Query query) throws InterruptedException {
       return agents.answer(caller, query).stream()
           .collect(Collectors.toMap(TaskUsage::task, each -> each));
+    }
+
+    /** The manager would have to hold the whole text. The caller then runs the verb itself. */
+    @Override
+    public MessageChannel open(ListingService.Request request) throws ChannelException {
+      throw new ChannelException("The listing is too long to be formatted in a manager.");
     }
   }
 }

@@ -7,9 +7,11 @@ import dev.ordinal.manager.logs.LogPrinter;
 import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.logs.LogReader;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.output.LogRequest;
 import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.manager.remote.ManagerOptions;
 import dev.ordinal.manager.remote.RemoteCluster;
+import dev.ordinal.terminal.Extent;
 import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
@@ -97,7 +99,8 @@ final class LogsVerb extends Verb {
         printer.number(numbers(cluster, named));
       }
       LogQuery query = new LogQuery(cluster.name(), target, container, sinceMillis, tail, follow);
-      try (LogReader reader = LogReader.open(cluster.channels(), query)) {
+      LogRequest request = new LogRequest(query, Extent.of(json.isOn()) == Extent.WHOLE);
+      try (LogReader reader = new LogReader(cluster.channels().open(LogQuery.KIND, request))) {
         printer.printAll(reader);
       }
       return 0;

@@ -131,6 +131,7 @@ public final class ManagerCore implements AutoCloseable {
     channels.put(VerbCall.KIND, verbs);
     ApiContext site =
         new ApiContext(store, settings.realm(), host.clock(), settings.instancesMax());
+    channels.put(ListingService.KIND, new ListingService(site));
     channels.put(
         CommandCall.KIND,
         new CommandService(verbs, Suppliers.memoize(() -> new EcsApi(site)), usage));

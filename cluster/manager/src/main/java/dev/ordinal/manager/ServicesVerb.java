@@ -2,8 +2,9 @@ package dev.ordinal.manager;
 
 import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.inspect.ServiceSummary;
-import dev.ordinal.manager.inspect.Summaries;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.terminal.Table;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -26,10 +27,13 @@ final class ServicesVerb extends TableVerb<ServiceSummary> {
   }
 
   @Override
-  Table table(Summaries<ServiceSummary> found, ListingSource source) {
-    Table table =
-        new Table("service", "state", "running", "pending", "desired", "definition", "deployed");
-    for (ServiceSummary row : found.rows()) {
+  Table table() {
+    return new Table("service", "state", "running", "pending", "desired", "definition", "deployed");
+  }
+
+  @Override
+  void addTo(Table table, List<ServiceSummary> rows, Moment now, ListingSource source) {
+    for (ServiceSummary row : rows) {
       table.row(
           row.name(),
           row.state().label(),
@@ -37,8 +41,7 @@ final class ServicesVerb extends TableVerb<ServiceSummary> {
           row.pending(),
           row.desired(),
           row.definition(),
-          Phrases.between(row.deployedAt(), found.now()) + " ago");
+          Phrases.between(row.deployedAt(), now) + " ago");
     }
-    return table;
   }
 }

@@ -1,7 +1,6 @@
 package dev.ordinal.manager;
 
 import dev.ordinal.common.Printable;
-import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.inspect.ShareReport;
 import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.manager.remote.ManagerOptions;
@@ -9,6 +8,7 @@ import dev.ordinal.manager.remote.RemoteCluster;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.WaitWords;
+import dev.ordinal.terminal.Extent;
 import dev.ordinal.terminal.Table;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
@@ -25,11 +25,11 @@ import picocli.CommandLine.Option;
     name = "shares",
     description = "Shows what each share is guaranteed, uses and borrows, and who preempted whom.")
 final class SharesVerb extends Verb {
-  @Within(min = 0, max = ShareReport.PREEMPTIONS_MAX)
+  @Within(min = 0)
   @Option(
       names = "--limit",
       paramLabel = "N",
-      description = "The most preempted tasks to print (default: ${DEFAULT-VALUE}).")
+      description = "The most preempted tasks to print" + Extent.LIMIT_HELP)
   private int limit = 10;
 
   @Mixin private ManagerOptions manager = new ManagerOptions();
@@ -39,11 +39,15 @@ final class SharesVerb extends Verb {
   @Override
   public Integer call() throws InterruptedException {
     try (RemoteCluster cluster = manager.connect()) {
+      Extent extent = Extent.of(json.isOn());
+      long most = extent.limit(spec(), "--limit", limit);
+      ShareReport.Query query =
+          new ShareReport.Query(
+              cluster.name(), extent == Extent.WHOLE || most > ShareReport.PREEMPTIONS_MAX);
       ShareReport report =
-          cluster.call(
-              ShareReport.OPERATION, new ShareReport.Query(cluster.name()), ShareReport.class);
+          limited(cluster.call(ShareReport.OPERATION, query, ShareReport.class), most);
       if (json.isOn()) {
-        json.print(limited(report));
+        json.print(report);
         return 0;
       }
       out().println(shares(report).text());
@@ -59,21 +63,21 @@ final class SharesVerb extends Verb {
       if (!report.reservations().isEmpty()) {
         printReservations(report);
       }
-      if (limit > 0 && !report.preemptions().isEmpty()) {
+      if (!report.preemptions().isEmpty()) {
         out().printf("%n%s%n", victims(report).text());
       }
       return 0;
     }
   }
 
-  private ShareReport limited(ShareReport all) {
+  private static ShareReport limited(ShareReport all, long most) {
     return new ShareReport(
         all.preemption(),
         all.supported(),
         all.paused(),
         all.capacity(),
         all.shares(),
-        all.preemptions().stream().limit(limit).toList(),
+        all.preemptions().stream().limit(most).toList(),
         all.reservations(),
         all.reservationCount());
   }
@@ -128,7 +132,7 @@ final class SharesVerb extends Verb {
     return table;
   }
 
-  private Table victims(ShareReport report) {
+  private static Table victims(ShareReport report) {
     Table table =
         new Table(
             "preempted",
@@ -139,12 +143,12 @@ final class SharesVerb extends Verb {
             "by",
             "its share",
             "its precedence");
-    report.preemptions().stream()
-        .limit(limit)
+    report
+        .preemptions()
         .forEach(each ->
             table.row(
                 Instant.ofEpochMilli(each.at().millis()).truncatedTo(ChronoUnit.SECONDS),
-                Phrases.shortId(each.task()),
+                IdCell.of(each.task()),
                 each.group(),
                 each.share(),
                 each.precedence(),

@@ -5,10 +5,11 @@ import dev.ordinal.common.Printable;
 import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.diagnosis.Phrases;
-import dev.ordinal.manager.inspect.Summaries;
 import dev.ordinal.manager.inspect.TaskSummary;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.usage.TaskTotals;
+import dev.ordinal.terminal.Extent;
 import dev.ordinal.terminal.Table;
 import java.util.EnumSet;
 import java.util.List;
@@ -26,6 +27,8 @@ import picocli.CommandLine.Parameters;
     name = "tasks",
     description = "Lists tasks, the newest first. Stopped ones follow if you give a name or --all.")
 final class TasksVerb extends TableVerb<TaskSummary> {
+  private static final int NOTE_LENGTH_MAX = 60;
+
   @Parameters(arity = "0..1", paramLabel = "SERVICE|JOB|TASK", description = "Only its tasks.")
   private @Nullable String name;
 
@@ -51,7 +54,7 @@ final class TasksVerb extends TableVerb<TaskSummary> {
       description = "Only tasks of this family of task definitions.")
   private @Nullable String family;
 
-  @Option(names = "--full-ids", description = "Print whole IDs, as the ECS API needs them.")
+  @Option(names = "--full-ids", description = "Print whole IDs also on a terminal.")
   private boolean fullIds;
 
   TasksVerb() {
@@ -78,26 +81,31 @@ final class TasksVerb extends TableVerb<TaskSummary> {
   private record Line(@JsonUnwrapped TaskSummary task, @Nullable TaskUsage uses) {}
 
   @Override
-  List<?> objects(Summaries<TaskSummary> found, ListingSource source) throws InterruptedException {
-    Map<String, TaskUsage> usage = measure(found.rows(), source);
-    return found.rows().stream().map(row -> new Line(row, usage.get(row.id()))).toList();
+  List<?> objects(List<TaskSummary> rows, ListingSource source) throws InterruptedException {
+    Map<String, TaskUsage> usage = measure(rows, source);
+    return rows.stream().map(row -> new Line(row, usage.get(row.id()))).toList();
   }
 
   @Override
-  Table table(Summaries<TaskSummary> found, ListingSource source) throws InterruptedException {
-    Map<String, TaskUsage> usage = measure(found.rows(), source);
-    Table table =
-        new Table("task", "group", "definition", "status", "instance", "age", "CPU", "MiB", "note");
-    for (TaskSummary row : found.rows()) {
+  Table table() {
+    return new Table(
+        "task", "group", "definition", "status", "instance", "age", "CPU", "MiB", "note");
+  }
+
+  @Override
+  void addTo(Table table, List<TaskSummary> rows, Moment now, ListingSource source)
+      throws InterruptedException {
+    Map<String, TaskUsage> usage = measure(rows, source);
+    for (TaskSummary row : rows) {
       Optional<TaskUsage> used = Optional.ofNullable(usage.get(row.id()));
       Optional<TaskTotals> ended = Optional.ofNullable(row.used());
       table.row(
-          fullIds ? row.id() : row.shortId(),
+          fullIds ? row.id() : Extent.ofText().choose(row.id(), row.shortId()),
           row.group(),
           row.definition(),
           row.statusWord(),
           instance(row),
-          Phrases.between(row.createdAt(), found.now()),
+          Phrases.between(row.createdAt(), now),
           share(used.map(TaskUsage::cpu).or(() -> ended.map(TaskTotals::peakCpu)), row.cpu()),
           share(
               used.map(TaskUsage::memoryMebibytes).or(() -> ended.map(TaskTotals::peakMemory)),
@@ -108,11 +116,10 @@ final class TasksVerb extends TableVerb<TaskSummary> {
                   .map(TaskUsage.OfGpus::milli)
                   .or(() -> ended.map(TaskTotals::meanGpuMilli))));
     }
-    return table;
   }
 
   private static String note(TaskSummary row, Optional<Long> gpuMilli) {
-    return row.note()
+    return Extent.ofText().choose(row.note(), Phrases.cut(row.note(), NOTE_LENGTH_MAX))
         + gpuMilli
             .map(busy ->
                 (row.note().isEmpty() ? "" : ", ") + Resources.Kind.GPU.withUnit(busy) + " busy")
@@ -123,7 +130,7 @@ final class TasksVerb extends TableVerb<TaskSummary> {
     if (row.instance().isEmpty()) {
       return "-";
     }
-    return fullIds ? row.instance() : Phrases.shortId(row.instance());
+    return fullIds ? row.instance() : IdCell.of(row.instance());
   }
 
   private Map<String, TaskUsage> measure(List<TaskSummary> rows, ListingSource source)
@@ -132,7 +139,6 @@ final class TasksVerb extends TableVerb<TaskSummary> {
         rows.stream()
             .filter(row -> row.status() == TaskSummary.Status.RUNNING)
             .map(TaskSummary::id)
-            .limit(TaskUsage.TASKS_MAX)
             .toList();
     try {
       return ids.isEmpty() ? Map.of() : source.usage(new TaskUsage.Query(cluster(), ids));

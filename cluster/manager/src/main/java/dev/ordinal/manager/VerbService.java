@@ -14,6 +14,7 @@ import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.remote.ClusterVerb;
 import dev.ordinal.manager.remote.VerbCall;
 import dev.ordinal.manager.remote.VerbContext;
+import dev.ordinal.terminal.Screen;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
@@ -58,7 +60,8 @@ final class VerbService implements CallerService {
         VerbClasses.create(call.verb(), ClusterVerb.class)
             .orElseThrow(() ->
                 EcsException.client("This manager has no verb '%s'; upgrade it.", call.verb()));
-    run(caller, channel, (context, out, err) -> verb.runFor(call, context, out, err));
+    int columns = Objects.requireNonNullElse(call.columns(), Screen.UNLIMITED);
+    run(caller, channel, columns, (context, out, err) -> verb.runFor(call, context, out, err));
   }
 
   /** The work of a verb, which returns its exit code. */
@@ -66,8 +69,8 @@ final class VerbService implements CallerService {
     int run(VerbContext context, PrintWriter out, PrintWriter err);
   }
 
-  /** Receives the input, and sends the output and the exit code. */
-  void run(Caller caller, MessageChannel channel, Work work)
+  /** Receives the input, and sends the output for so many columns, and the exit code. */
+  void run(Caller caller, MessageChannel channel, int columns, Work work)
       throws ChannelException, InterruptedException {
     ByteArrayOutputStream input = new ByteArrayOutputStream();
     try {
@@ -80,8 +83,9 @@ final class VerbService implements CallerService {
               caller.rights().get(),
               new ByteArrayInputStream(input.toByteArray()),
               Optional.of(new VerbContext.InManager(secretKey, channel::isOpen, refusals)));
-      int code =
-          work.run(context, writer(channel, VerbCall.OUTPUT), writer(channel, VerbCall.ERROR));
+      PrintWriter out = writer(channel, VerbCall.OUTPUT);
+      PrintWriter err = writer(channel, VerbCall.ERROR);
+      int code = Screen.runForCaller(columns, () -> work.run(context, out, err));
       writer(channel, VerbCall.EXIT).append(Integer.toString(code)).flush();
     } finally {
       inputBytes.release(input.size());

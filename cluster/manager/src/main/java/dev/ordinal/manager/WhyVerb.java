@@ -13,6 +13,7 @@ import dev.ordinal.manager.logs.LogSource;
 import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.manager.remote.ManagerOptions;
 import dev.ordinal.manager.remote.RemoteCluster;
+import dev.ordinal.terminal.Extent;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
 import java.util.List;
@@ -107,9 +108,10 @@ final class WhyVerb extends Verb {
         .formatted(whose);
   }
 
-  private static String shown(LogEntry entry) {
+  private String shown(LogEntry entry) {
     String text = entry.text().stripTrailing().replace("\t", "    ");
-    String line = Printable.line(Phrases.cut(text, LINE_LENGTH_MAX));
+    String line =
+        Printable.line(Extent.of(json.isOn()).choose(text, Phrases.cut(text, LINE_LENGTH_MAX)));
     return entry.source() == LogSource.NOTICE ? "(" + line + ")" : line;
   }
 }

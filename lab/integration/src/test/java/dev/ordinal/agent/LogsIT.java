@@ -17,6 +17,7 @@ import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.logs.LogEntry;
 import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.logs.LogReader;
+import dev.ordinal.manager.output.LogRequest;
 import dev.ordinal.manager.program.Signer;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.FakeInstance;
@@ -79,6 +80,23 @@ class LogsIT {
     String task = run("bytes", "printf '\\033[2J\\377\\000\\r\\nend'; echo oops >&2; exit 3");
     assertThat(cluster.read(of(cluster.awaitStopped(task))))
         .containsExactlyInAnyOrder("STDOUT \033[2J\377\000\r\n", "STDOUT end", "STDERR oops\n");
+  }
+
+  @Test
+  void aProgramGetsTheOutputOfMoreContainersThanAreReadAtOnce() throws Exception {
+    cluster.define("many", "echo done");
+    for (int round = 0; round < 11; round++) {
+      IntStream.range(0, 10)
+          .mapToObj(_ -> cluster.run("many"))
+          .toList()
+          .forEach(cluster::awaitStopped);
+    }
+    ManagerChannels managers =
+        new ManagerChannels(cluster.http().client(), List.of(cluster.endpoint()), Optional.empty());
+
+    LogReader whole = new LogReader(managers.open(LogQuery.KIND, new LogRequest(of("many"), true)));
+    assertThat(LoggingCluster.all(whole)).hasSize(110).containsOnly("STDOUT done\n");
+    assertThat(cluster.read(of("many"))).hasSize(101).first().asString().contains("100 running");
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
+import dev.ordinal.terminal.Screen;
 import dev.ordinal.testbed.Http;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -94,7 +95,7 @@ class SharingVerbsIT {
   }
 
   @Test
-  void sharesListsTheFirstReservations() {
+  void sharesListsOnlyTheFirstReservationsOnATerminal() {
     EcsClient ecs = new EcsClient(manager.port());
     ecs.call(
         "RegisterTaskDefinition",
@@ -106,7 +107,8 @@ class SharingVerbsIT {
               .formatted(i));
     }
     manager.addInstance("default", "m5.large", "b");
-    assertThat(run(0, "shares"))
+    assertThat(run(0, "shares")).contains("service:d9 ").doesNotContain("first 20");
+    assertThat(Screen.runForCaller(200, () -> run(0, "shares")))
         .contains(
             "reserved for purpose amount since", "service:d0 replacement 10 MiB", "first 20 of 21");
   }

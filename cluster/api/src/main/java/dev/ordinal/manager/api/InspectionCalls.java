@@ -57,7 +57,10 @@ record InspectionCalls(ApiContext site) {
         reads(ShareReport.Query::cluster),
         (asked, request) -> {
           Catalog seen = site.read(request);
-          return ShareReport.of(seen, seen.activeCluster(asked.cluster()));
+          String cluster = seen.activeCluster(asked.cluster());
+          return Boolean.TRUE.equals(asked.all())
+              ? ShareReport.whole(seen, cluster)
+              : ShareReport.of(seen, cluster);
         });
   }
 

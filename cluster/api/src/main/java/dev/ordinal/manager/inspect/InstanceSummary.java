@@ -1,5 +1,6 @@
 package dev.ordinal.manager.inspect;
 
+import com.google.common.collect.Lists;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.model.Capabilities;
@@ -12,6 +13,7 @@ import dev.ordinal.scheduler.query.InstanceQuery;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,11 +56,16 @@ public record InstanceSummary(
       @Nullable String filter,
       @Nullable Integer limit) {}
 
+  /** Returns the first rows of {@link #find}. */
+  public static Summaries<InstanceSummary> list(Inspector inspector, Query query) {
+    return Summaries.of(find(inspector, query), query.limit(), inspector.now());
+  }
+
   /**
    * Those that have lost their agent first, then those with a quarantine or unknown tasks, then by
    * ID.
    */
-  public static Summaries<InstanceSummary> list(Inspector inspector, Query query) {
+  public static Matches<InstanceSummary> find(Inspector inspector, Query query) {
     Catalog catalog = inspector.catalog();
     Optional<InstanceQuery> filter = Optional.ofNullable(query.filter()).map(PlacementRules::query);
     List<InstanceState> matching =
@@ -71,7 +78,7 @@ public record InstanceSummary(
                     .thenComparing(state -> inForce(state).isEmpty())
                     .thenComparing(state -> state.instance().unknownTasks().isEmpty()))
             .toList();
-    return Summaries.of(matching, query.limit(), inspector.now(), InstanceSummary::of);
+    return new Matches<>(Lists.transform(matching, InstanceSummary::of), Stream.empty());
   }
 
   private static InstanceSummary of(InstanceState state) {

@@ -11,6 +11,7 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,8 +41,13 @@ public record ServiceSummary(
       @Nullable Boolean problems,
       @Nullable Integer limit) {}
 
-  /** Those with problems first, then by name. */
+  /** Returns the first rows of {@link #find}. */
   public static Summaries<ServiceSummary> list(Inspector inspector, Query query) {
+    return Summaries.of(find(inspector, query), query.limit(), inspector.now());
+  }
+
+  /** Those with problems first, then by name. */
+  public static Matches<ServiceSummary> find(Inspector inspector, Query query) {
     Catalog catalog = inspector.catalog();
     String cluster = TaskSelection.activeCluster(catalog, query.cluster());
 
@@ -56,7 +62,7 @@ public record ServiceSummary(
             .filter(row -> !Boolean.TRUE.equals(query.problems()) || row.state.isProblem())
             .sorted(Comparator.comparing(row -> !row.state.isProblem()))
             .toList();
-    return Summaries.of(rows, query.limit(), inspector.now(), row -> row);
+    return new Matches<>(rows, Stream.empty());
   }
 
   private static ServiceSummary of(ServiceDiagnosis diagnosis) {

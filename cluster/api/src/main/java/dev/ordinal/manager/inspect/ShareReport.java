@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param paused the names of schedulers
  * @param capacity of all registered instances
  * @param shares those with a quota or a task, by name
- * @param preemptions the last {@link #PREEMPTIONS_MAX}, the newest first
- * @param reservations the first {@link #RESERVATIONS_MAX}, in the order in which they get room
+ * @param preemptions those that are not archived, the newest first
+ * @param reservations in the order in which they get capacity
  * @param reservationCount the number of all reservations
  */
 public record ShareReport(
@@ -56,8 +56,12 @@ public record ShareReport(
     reservations = List.copyOf(reservations);
   }
 
-  /** The request of {@link #OPERATION}. */
-  public record Query(@Nullable String cluster) {}
+  /**
+   * The request of {@link #OPERATION}.
+   *
+   * @param all whether to lift {@link #PREEMPTIONS_MAX} and {@link #RESERVATIONS_MAX}
+   */
+  public record Query(@Nullable String cluster, @Nullable Boolean all) {}
 
   /**
    * One share.
@@ -87,10 +91,21 @@ public record ShareReport(
   public record Reserved(
       String owner, Reservation.Purpose purpose, Resources amount, Moment since) {}
 
-  /** See {@link ShareTotals#of} for its cost. */
+  /** Lists only the first preemptions and reservations. See {@link ShareTotals#of} for its cost. */
   public static ShareReport of(Catalog seen, String cluster) {
-    SharingPolicy policy = Sharing.policy(seen, cluster);
     ShareTotals found = ShareTotals.of(seen, cluster, PREEMPTIONS_MAX);
+    return of(seen, cluster, found, PREEMPTIONS_MAX, RESERVATIONS_MAX);
+  }
+
+  /** Lists all preemptions and reservations. */
+  public static ShareReport whole(Catalog seen, String cluster) {
+    ShareTotals found = ShareTotals.of(seen, cluster, Integer.MAX_VALUE);
+    return of(seen, cluster, found, Long.MAX_VALUE, Long.MAX_VALUE);
+  }
+
+  private static ShareReport of(
+      Catalog seen, String cluster, ShareTotals found, long preemptionsMax, long reservationsMax) {
+    SharingPolicy policy = Sharing.policy(seen, cluster);
     SortedMap<String, ShareTotals.Total> totals = new TreeMap<>(found.byShare());
     policy.quotas().keySet().forEach(share -> totals.putIfAbsent(share, ShareTotals.Total.NONE));
     Set<Reservation> reserved = ReservationRows.in(seen, cluster).all();
@@ -105,10 +120,10 @@ public record ShareReport(
         found.victims().stream()
             .flatMap(task -> Preemptor.of(task).map(by -> preemptionOf(task, by)).stream())
             .sorted(Comparator.comparingLong(each -> -each.at().millis()))
-            .limit(PREEMPTIONS_MAX)
+            .limit(preemptionsMax)
             .toList(),
         reserved.stream()
-            .limit(RESERVATIONS_MAX)
+            .limit(reservationsMax)
             .map(each -> new Reserved(each.owner(), each.purpose(), each.amount(), each.since()))
             .toList(),
         reserved.size());

@@ -3,7 +3,6 @@ package dev.ordinal.manager.inspect;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,25 +21,24 @@ public record Summaries<T>(List<T> rows, int total, Moment now, boolean hasMore)
     rows = List.copyOf(rows);
   }
 
-  /** Summarizes only the items that are shown. */
-  static <S, T> Summaries<T> of(
-      List<S> matching, @Nullable Integer limit, Moment now, Function<S, T> row) {
-    return of(matching, Stream.empty(), limit, now, row);
-  }
-
-  /** The same with {@code older} matches, which are read only as far as they are shown. */
-  static <S, T> Summaries<T> of(
-      List<S> matching, Stream<S> older, @Nullable Integer limit, Moment now, Function<S, T> row) {
+  /** Reads the matches only as far as they are shown. */
+  static <T> Summaries<T> of(Matches<T> matches, @Nullable Integer limit, Moment now) {
     int rows = limit == null ? ROWS_DEFAULT : limit;
     if (rows < 1 || rows > ROWS_MAX) {
       throw EcsException.invalid("limit is 1 to %d, not %d.", ROWS_MAX, rows);
     }
-    int room = Math.max(0, rows - matching.size());
-    List<S> read = older.limit(room + 1L).toList();
+    List<T> live = matches.live();
+    int wanted = Math.max(0, rows - live.size());
+    List<T> read = matches.older().limit(wanted + 1L).toList();
     return new Summaries<>(
-        Stream.concat(matching.stream(), read.stream()).limit(rows).map(row).toList(),
-        matching.size() + Math.min(room, read.size()),
+        Stream.concat(live.stream(), read.stream()).limit(rows).toList(),
+        live.size() + Math.min(wanted, read.size()),
         now,
-        read.size() > room);
+        read.size() > wanted);
+  }
+
+  /** Returns whether more rows match. */
+  public boolean lacksRows() {
+    return hasMore || total > rows.size();
   }
 }

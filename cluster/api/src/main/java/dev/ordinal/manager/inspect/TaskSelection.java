@@ -163,7 +163,7 @@ public record TaskSelection(
   }
 
   /** Returns the archived tasks that {@link #tasks} lacks. */
-  Stream<Task> older(Catalog catalog) {
+  public Stream<Task> older(Catalog catalog) {
     return hasMore
         ? Archive.newest(catalog, cluster, tasks.getFirst().group(), 0)
             .skip(ARCHIVED_MAX)

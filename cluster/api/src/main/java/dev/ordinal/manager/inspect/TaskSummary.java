@@ -1,5 +1,6 @@
 package dev.ordinal.manager.inspect;
 
+import com.google.common.collect.Lists;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.UnplacedRows;
@@ -45,8 +46,6 @@ public record TaskSummary(
     @Nullable TaskTotals used) {
   public static final String OPERATION = "ListTaskSummaries";
 
-  private static final int NOTE_LENGTH_MAX = 60;
-
   /** The reported and the desired status in one word. */
   public enum Status {
     PENDING,
@@ -90,8 +89,13 @@ public record TaskSummary(
         : status.name();
   }
 
-  /** Live tasks first, and in each part the newest first. */
+  /** Returns the first rows of {@link #find}. */
   public static Summaries<TaskSummary> list(Inspector inspector, Query query) {
+    return Summaries.of(find(inspector, query), query.limit(), inspector.now());
+  }
+
+  /** Live tasks first, and in each part the newest first. */
+  public static Matches<TaskSummary> find(Inspector inspector, Query query) {
     Catalog catalog = inspector.catalog();
     Optional<TaskSelection> named =
         Optional.ofNullable(query.name())
@@ -114,12 +118,9 @@ public record TaskSummary(
             : named
                 .map(some -> some.older(catalog))
                 .orElseGet(() -> Archive.newest(catalog, cluster, null, 0));
-    return Summaries.of(
-        matching,
-        older.filter(query::matches),
-        query.limit(),
-        inspector.now(),
-        task -> of(task, ambiguous, diagnoses.apply(task)));
+    Function<Task, TaskSummary> row = task -> of(task, ambiguous, diagnoses.apply(task));
+    return new Matches<>(
+        Lists.transform(matching, row::apply), older.filter(query::matches).map(row));
   }
 
   /** {@code tasks} are sorted by ID, so equal prefixes are neighbours. */
@@ -148,7 +149,7 @@ public record TaskSummary(
         task.acceptedAt(),
         task.cpu(),
         task.memory(),
-        Phrases.cut(note(task, diagnosis), NOTE_LENGTH_MAX),
+        note(task, diagnosis),
         TaskTotals.find(task).orElse(null));
   }
 

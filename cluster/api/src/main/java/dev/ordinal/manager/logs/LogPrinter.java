@@ -2,15 +2,13 @@ package dev.ordinal.manager.logs;
 
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.program.JsonOption;
+import dev.ordinal.terminal.StandardOutput;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.Pipe;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -76,21 +74,9 @@ public final class LogPrinter {
       }
       flush();
     } catch (IOException e) {
-      if (!isBrokenPipe(e)) {
+      if (!StandardOutput.isBrokenPipe(e)) {
         throw e;
       }
-    }
-  }
-
-  /** Only the message tells, and the system translates it. So this breaks a pipe to compare. */
-  static boolean isBrokenPipe(IOException failure) throws IOException {
-    Pipe pipe = Pipe.open();
-    try (Pipe.SinkChannel sink = pipe.sink()) {
-      pipe.source().close();
-      int _ = sink.write(ByteBuffer.allocate(1));
-      return false;
-    } catch (IOException broken) {
-      return Objects.equals(broken.getMessage(), failure.getMessage());
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.remote;
 
+import dev.ordinal.terminal.Screen;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
@@ -14,7 +15,7 @@ import tools.jackson.core.io.JsonStringEncoder;
  *
  * @param verb its whole name, such as {@code ordinal batch list}
  * @param words those after the verb, as they were typed
- * @param columns the width to which a listing is cut
+ * @param columns the width of the caller's terminal, or {@link Screen#UNLIMITED}
  */
 public record CommandCall(String verb, List<String> words, int columns) {
   public static final String KIND = "command";
@@ -71,6 +72,12 @@ public record CommandCall(String verb, List<String> words, int columns) {
           false;
       default -> Place.of(verb) != Place.MANAGER;
     };
+  }
+
+  /** Only listings are shortened for a terminal, because asking for its width is slow. */
+  static int columnsFor(String verb, List<String> words) {
+    boolean isListing = Place.of(verb) == Place.MANAGER || verb.equals("ordinal cluster changes");
+    return isListing && !words.contains("--json") ? Screen.columns() : Screen.UNLIMITED;
   }
 
   private static boolean isSetting(String word) {

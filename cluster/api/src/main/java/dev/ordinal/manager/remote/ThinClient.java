@@ -10,7 +10,6 @@ import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.program.PlainErrors;
 import dev.ordinal.manager.program.UnknownEffectException;
 import dev.ordinal.terminal.Complaint;
-import dev.ordinal.terminal.Screen;
 import dev.ordinal.terminal.StandardOutput;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -71,10 +70,7 @@ final class ThinClient {
     if (managers.isEmpty()) {
       return OptionalInt.empty();
     }
-    int columns =
-        place == CommandCall.Place.MANAGER && !words.contains("--json")
-            ? Screen.columns()
-            : Integer.MAX_VALUE;
+    int columns = CommandCall.columnsFor(verb, words);
     return new ThinClient(new CommandCall(verb, words, columns), managers, out, err).run();
   }
 

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.remote;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Asks a manager to run a {@link ClusterVerb}. The caller sends the verb's input, and finishes.
@@ -8,8 +9,9 @@ import java.util.List;
  * output, which accepts the verb.
  *
  * @param verb its whole name, such as {@code ordinal batch list}
+ * @param columns as in {@link CommandCall}; null: the output is no terminal
  */
-public record VerbCall(String verb, List<String> words) {
+public record VerbCall(String verb, List<String> words, @Nullable Integer columns) {
   public static final String KIND = "verb";
 
   /** Whole characters in UTF-8 follow. */
@@ -28,5 +30,9 @@ public record VerbCall(String verb, List<String> words) {
 
   public VerbCall {
     words = List.copyOf(words);
+  }
+
+  public VerbCall(String verb, List<String> words) {
+    this(verb, words, null);
   }
 }

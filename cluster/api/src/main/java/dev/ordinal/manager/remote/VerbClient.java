@@ -21,8 +21,9 @@ record VerbClient(ManagerChannels managers, PrintWriter out, PrintWriter err) {
               .formatted(VerbCall.WORDS_BYTES_MAX >> 10));
     }
     VerbExchange exchange = new VerbExchange(call.verb(), call.words(), out, err);
+    int columns = CommandCall.columnsFor(call.verb(), call.words());
     while (true) {
-      VerbCall attempt = new VerbCall(call.verb(), exchange.words());
+      VerbCall attempt = new VerbCall(call.verb(), exchange.words(), columns);
       try (MessageChannel channel = managers.open(VerbCall.KIND, attempt)) {
         return exchange.run(channel, bytes, isRepeatable);
       } catch (ChannelException failure) {

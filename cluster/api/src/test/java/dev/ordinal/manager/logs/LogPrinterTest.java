@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchIOException;
 
+import dev.ordinal.terminal.StandardOutput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -54,8 +55,8 @@ class LogPrinterTest {
     Process reader = new ProcessBuilder("head", "-c", "1").start();
     OutputStream pipe = reader.getOutputStream();
     IOException broken = catchIOException(() -> pipe.write(new byte[4 << 20]));
-    assertThat(LogPrinter.isBrokenPipe(broken)).isTrue();
-    assertThat(LogPrinter.isBrokenPipe(new IOException("No space left on device"))).isFalse();
+    assertThat(StandardOutput.isBrokenPipe(broken)).isTrue();
+    assertThat(StandardOutput.isBrokenPipe(new IOException("No space left on device"))).isFalse();
   }
 
   @Test

@@ -33,12 +33,16 @@ public final class TaskIndex {
 
   /** Returns up to {@code count} preempted tasks that have stopped, the latest first. */
   public static Stream<Task> lastPreempted(Catalog seen, String cluster, int count) {
-    List<Map.Entry<String, Long>> last =
+    List<Map.Entry<String, Long>> all =
         seen.taskGroups(cluster).values().stream()
             .flatMap(group ->
                 group.preempted().stream()
                     .map(id -> Map.entry(id, group.stopped().getOrDefault(id, 0L))))
-            .collect(Comparators.greatest(count, Map.Entry.comparingByValue()));
+            .toList();
+    List<Map.Entry<String, Long>> last =
+        all.stream()
+            .collect(
+                Comparators.greatest(Math.min(count, all.size()), Map.Entry.comparingByValue()));
     return seen.tasks(cluster, last.stream().map(Map.Entry::getKey));
   }
 

@@ -2,6 +2,7 @@ package dev.ordinal.manager.history;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.common.collect.Comparators;
+import com.google.common.collect.Iterators;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.manager.access.ClusterRight;
@@ -11,6 +12,7 @@ import dev.ordinal.manager.catalog.Clusters;
 import dev.ordinal.manager.catalog.Documents;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -56,15 +58,10 @@ public record ChangeSearch(
           span > ChangeRetention.KEPT.toMillis()
               ? sinceMillis
               : Math.max(sinceMillis, start - span);
+      long end = until;
       found.addAll(
-          rows(snapshot, from, until)
-              .flatMap(row ->
-                  documents
-                      .tryReadPart(row, ChangeRecord.class)
-                      .map(record -> new Found(row.modifiedAt().value(), record))
-                      .stream())
-              .filter(each ->
-                  each.order <= lastOrder && matches(each.record) && isShownTo(reader, each.record))
+          kinds.stream()
+              .flatMap(kind -> matching(snapshot.scan(kind.range(from, end)), documents, reader))
               .collect(
                   Comparators.greatest(
                       limit - found.size(), Comparator.comparingLong(Found::order))));
@@ -73,8 +70,26 @@ public record ChangeSearch(
     return found;
   }
 
-  private Stream<Row> rows(Snapshot snapshot, long from, long until) {
-    return kinds.stream().flatMap(kind -> snapshot.scan(kind.range(from, until)));
+  /** Returns all matches that the reader may see, the oldest first. They are read as needed. */
+  public Iterator<Found> all(Clusters store, Rights reader) {
+    Snapshot snapshot = store.client().snapshot();
+    Documents documents = store.latest().documents();
+    return Iterators.mergeSorted(
+        kinds.stream()
+            .map(kind -> snapshot.scan(kind.range(sinceMillis, untilMillis)))
+            .map(rows -> matching(rows, documents, reader).iterator())
+            .toList(),
+        Comparator.comparingLong(each -> each.record.time().millis()));
+  }
+
+  private Stream<Found> matching(Stream<Row> rows, Documents documents, Rights reader) {
+    return rows.flatMap(row ->
+            documents
+                .tryReadPart(row, ChangeRecord.class)
+                .map(record -> new Found(row.modifiedAt().value(), record))
+                .stream())
+        .filter(each ->
+            each.order <= lastOrder && matches(each.record) && isShownTo(reader, each.record));
   }
 
   private boolean matches(ChangeRecord record) {

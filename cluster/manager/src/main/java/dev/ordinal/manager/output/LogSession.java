@@ -1,5 +1,8 @@
 package dev.ordinal.manager.output;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Iterators;
 import dev.ordinal.batch.JobRows;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.manager.access.ClusterRight;
@@ -20,12 +23,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Serves one query: the history first, and then, if asked, what the containers write next. */
 final class LogSession implements AutoCloseable {
@@ -37,6 +42,7 @@ final class LogSession implements AutoCloseable {
   private final LogsService site;
   private final Caller caller;
   private final LogQuery query;
+  private final boolean wantsAll;
   private final MessageChannel channel;
   private final CallerOutput out;
   private final List<Thread> followers = new ArrayList<>();
@@ -45,11 +51,14 @@ final class LogSession implements AutoCloseable {
   private final Set<String> known = new HashSet<>();
 
   private boolean hasToldLimit;
+  private long asked;
+  private long unread;
 
-  LogSession(LogsService site, Caller caller, LogQuery query, MessageChannel channel) {
+  LogSession(LogsService site, Caller caller, LogRequest request, MessageChannel channel) {
     this.site = site;
     this.caller = caller;
-    this.query = query;
+    this.query = request.query();
+    this.wantsAll = request.allContainers();
     this.channel = channel;
     this.out = new CallerOutput(channel);
   }
@@ -57,8 +66,8 @@ final class LogSession implements AutoCloseable {
   void run() throws ChannelException, InterruptedException {
     caller.require(
         ClusterRight.READ_CLUSTER, TaskSelection.clusterOf(query.cluster(), query.target()));
-    TaskSelection selection =
-        TaskSelection.of(site.store().current(), query.cluster(), query.target());
+    Catalog seen = site.store().current();
+    TaskSelection selection = TaskSelection.of(seen, query.cluster(), query.target());
     caller.in(selection.cluster()).requireOutput(selection.name(), selection.tasks());
     List<ContainerRef> all = containers(selection);
     requireContainer(selection, all);
@@ -69,17 +78,49 @@ final class LogSession implements AutoCloseable {
     all.forEach(container -> known.add(identity(container)));
     if (all.isEmpty()) {
       out.notice("%s has no tasks yet.".formatted(selection.name()));
+    } else if (wantsAll) {
+      historyBeyondLimit(selection, seen, all);
     } else if (all.size() > CONTAINERS_MAX || selection.hasMore()) {
       out.notice(
           "This shows the %d running or newest of %s containers. Name a task to see another."
               .formatted(CONTAINERS_MAX, (selection.hasMore() ? "over " : "") + all.size()));
     }
-    history(all.stream().limit(CONTAINERS_MAX).toList().reversed());
+    history(all.stream().limit(CONTAINERS_MAX).toList().reversed(), true);
     if (query.follow()) {
       follow(selection);
+    } else if (unread > 0) {
+      throw new ChannelException(
+          "The output is incomplete: %d of %d containers could not be read."
+              .formatted(unread, asked));
     } else if (selection.kind() == TaskSelection.Kind.TASK) {
       tellIfNeverStarted(selection.tasks().getFirst());
     }
+  }
+
+  /**
+   * Sends what the containers after the first {@link #CONTAINERS_MAX} have written, so many at a
+   * time. A follower gets the running ones among them when it has a place for them.
+   */
+  private void historyBeyondLimit(TaskSelection selection, Catalog seen, List<ContainerRef> all)
+      throws ChannelException, InterruptedException {
+    List<ContainerRef> rest = new ArrayList<>();
+    for (ContainerRef container : Iterables.skip(all, CONTAINERS_MAX)) {
+      if (goesOn(container)) {
+        known.remove(identity(container));
+      } else {
+        rest.add(container);
+      }
+    }
+    Iterator<ContainerRef> each =
+        Stream.concat(containers(selection, selection.older(seen)), rest.reversed().stream())
+            .iterator();
+    while (each.hasNext()) {
+      history(ImmutableList.copyOf(Iterators.limit(each, CONTAINERS_MAX)), false);
+    }
+  }
+
+  private boolean goesOn(ContainerRef container) {
+    return query.follow() && !container.task().progress().isStopped();
   }
 
   /** A task without an instance has no output. A follower waits until it gets one, or stops. */
@@ -102,12 +143,15 @@ final class LogSession implements AutoCloseable {
   }
 
   private List<ContainerRef> containers(TaskSelection selection) {
+    return containers(selection, selection.tasks().stream()).toList();
+  }
+
+  private Stream<ContainerRef> containers(TaskSelection selection, Stream<Task> tasks) {
     Ownership reader = caller.in(selection.cluster());
-    return selection.tasks().stream()
+    return tasks
         .filter(task -> !reader.hides(task))
         .flatMap(ContainerRef::of)
-        .filter(each -> query.container() == null || each.name().equals(query.container()))
-        .toList();
+        .filter(each -> query.container() == null || each.name().equals(query.container()));
   }
 
   /** A scheduler may use the ID of a stopped task again. */
@@ -138,27 +182,21 @@ final class LogSession implements AutoCloseable {
     }
   }
 
-  private void history(List<ContainerRef> containers)
+  private void history(List<ContainerRef> containers, boolean isLast)
       throws ChannelException, InterruptedException {
     try (LogHistory history = new LogHistory(site.agents())) {
       history.send(containers, query, out);
       Map<ContainerRef, String> failures = history.failures();
-      boolean goesOn =
-          query.follow()
-              && containers.stream().anyMatch(each -> !each.task().progress().isStopped());
-      if (!goesOn && !failures.isEmpty() && failures.size() == containers.size()) {
+      asked += containers.size();
+      unread += failures.size();
+      if (isLast && unread > 0 && unread == asked && containers.stream().noneMatch(this::goesOn)) {
         throw new ChannelException(failures.values().iterator().next());
       }
       for (Map.Entry<ContainerRef, String> failure : failures.entrySet()) {
         out.send(List.of(failure.getKey().notice(Instant.now(), failure.getValue())));
       }
-      if (!query.follow() && !failures.isEmpty()) {
-        throw new ChannelException(
-            "The output is incomplete: %d of %d containers could not be read."
-                .formatted(failures.size(), containers.size()));
-      }
       for (ContainerRef container : containers) {
-        if (query.follow() && !container.task().progress().isStopped()) {
+        if (goesOn(container)) {
           OutputRequest request = LogHistory.request(container, query);
           OptionalLong reached = history.position(container);
           request = reached.isPresent() ? request.from(reached.getAsLong()) : request;

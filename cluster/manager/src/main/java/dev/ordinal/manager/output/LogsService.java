@@ -16,7 +16,9 @@ public record LogsService(ClusterStore store, AgentChannels agents) implements C
   public void serve(Caller caller, JsonNode request, MessageChannel channel)
       throws ChannelException, InterruptedException {
     LogQuery query = ChannelRequest.read(request, LogQuery.class);
-    try (LogSession session = new LogSession(this, caller, query, channel)) {
+    LogRequest asked =
+        new LogRequest(query, request.path(LogRequest.ALL_CONTAINERS).asBoolean(false));
+    try (LogSession session = new LogSession(this, caller, asked, channel)) {
       session.run();
     }
   }

@@ -198,5 +198,7 @@ class EntitlementsTest {
 
     assertThat(shared.running()).hasSize(2);
     assertThat(ShareReport.of(cluster.catalog(), "default").preemptions()).hasSize(3);
+    assertThat(ShareReport.whole(cluster.catalog(), "default"))
+        .isEqualTo(ShareReport.of(cluster.catalog(), "default"));
   }
 }

@@ -6,6 +6,7 @@ import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.ChangeRecord;
 import dev.ordinal.manager.history.ChangeRetention;
 import dev.ordinal.manager.history.ChangeSearch;
+import dev.ordinal.terminal.Screen;
 import dev.ordinal.testkit.Fault;
 import dev.ordinal.testkit.SimulatedCluster;
 import java.time.Duration;
@@ -50,6 +51,21 @@ class ChangeRecordsTest {
             cluster.catalog().definitions("web").stream()
                 .map(each -> "task-definition/" + each.name())
                 .toList());
+  }
+
+  @Test
+  void aPipeGetsAllRecordsInOrderAndATerminalTheNewest() {
+    for (int round = 0; round < 120; round++) {
+      cluster.define("web", 1, 16);
+    }
+    String list = "cluster changes --resource web";
+
+    assertThat(product.verb(list + " --json").text().lines()).hasSize(120);
+    assertThat(product.verb(list).text())
+        .containsSubsequence("web:1", "web:2", "web:119", "web:120");
+    assertThat(Screen.runForCaller(200, () -> product.verb(list).text()))
+        .contains("web:21", "older records")
+        .doesNotContain("web:20");
   }
 
   @Test

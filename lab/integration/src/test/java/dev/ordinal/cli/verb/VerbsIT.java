@@ -12,6 +12,7 @@ import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.embedded.EmbeddedStore;
 import dev.ordinal.local.Ports;
+import dev.ordinal.terminal.Screen;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -269,15 +270,37 @@ class VerbsIT {
   @Test
   void aLongScanIsTheSameInOnePieceAndInParts() {
     fill();
-    assertThat(run("scan", "--limit", "100000")).isZero();
+    assertThat(run("scan")).isZero();
     assertThat(out.toString().lines()).hasSize(KEYS + 1).allMatch(line -> line.length() < 40);
     assertThat(said.toString()).isEmpty();
     assertThat(run("scan", "--json", "--limit", "2")).isZero();
     assertThat(out.toString()).contains("\"rows\":[{", "},{", "],\"more\":true}");
   }
 
+  @Test
+  void aScanHasADefaultLimitOnlyAsTextOnATerminal() {
+    fill();
+    assertThat(Screen.runForCaller(80, () -> run("scan"))).isZero();
+    assertThat(out.toString().lines()).hasSize(1_001);
+    assertThat(said.toString()).contains("raise --limit");
+    assertThat(Screen.runForCaller(80, () -> run("scan", "--json"))).isZero();
+    assertThat(out.toString()).contains("p/%05d".formatted(KEYS - 1), "\"more\":false}");
+  }
+
+  @Test
+  void theJournalHasADefaultLimitOnlyAsTextOnATerminal() {
+    String after = "--after=" + client.snapshot().order().value();
+    IntStream.range(0, 12).forEach(number -> put("logged/" + number));
+    for (String start : List.of(after, "--follow=false")) {
+      assertThat(run("journal", "--prefix=logged/", "--json", start)).isZero();
+      assertThat(out.toString().lines()).hasSize(12);
+      assertThat(Screen.runForCaller(80, () -> run("journal", start))).isZero();
+      assertThat(out.toString().lines()).hasSize(2 * 10);
+    }
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"watch --after 0", "journal --follow", "scan --json --limit 100000"})
+  @ValueSource(strings = {"watch --after 0", "journal --follow", "scan --json"})
   void whoPrintsForLongEndsWhenNobodyReads(String words) {
     fill();
     OutputStream broken =

@@ -329,6 +329,10 @@ class LeastRightsIT {
       assertThatThrownBy(
               () -> as(key).channels().open(LogQuery.KIND, LogQuery.of("staging", task)).receive())
           .hasMessageContaining("--read-cluster prod");
+      Map<String, ?> listing =
+          Map.of("operation", "ListTaskSummaries", "query", Map.of("cluster", "prod"));
+      assertThatThrownBy(() -> as(key).channels().open("listing", listing).receive())
+          .hasMessageContaining("--read-cluster prod");
       Map<String, ?> usage = Map.of("cluster", "prod", "tasks", List.of());
       assertThatThrownBy(() -> as(key).channels().open(TaskUsage.KIND, usage).receive())
           .hasMessageContaining("--read-cluster prod");

@@ -102,7 +102,7 @@ public final class Printer {
   }
 
   private void lost() {
-    if (!StandardOutput.isPipe()) {
+    if (!StandardOutput.hasReaderLeft()) {
       throw new OutputLost();
     }
     read = false;

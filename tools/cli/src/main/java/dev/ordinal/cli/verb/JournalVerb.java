@@ -10,6 +10,7 @@ import dev.ordinal.client.RetentionPolicy;
 import dev.ordinal.client.RetentionStatus;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.terminal.CommandLines;
+import dev.ordinal.terminal.Extent;
 import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Within;
 import java.time.Duration;
@@ -42,10 +43,14 @@ public final class JournalVerb extends StoreVerb {
   @Option(
       names = "--count",
       paramLabel = "N",
-      description = "How many transactions (default: ${DEFAULT-VALUE}; with --follow: no limit).")
+      description = "How many transactions" + Extent.LIMIT_HELP)
   private long count = 10;
 
-  @Option(names = "--follow", description = "Keep printing new transactions as they commit.")
+  @Option(
+      names = "--follow",
+      description =
+          "Keep printing new transactions as they commit. Without --after, begin with the last"
+              + " 10, or --count.")
   private boolean follow;
 
   @Option(
@@ -59,33 +64,35 @@ public final class JournalVerb extends StoreVerb {
   @Override
   ExitCode run(OrdinalClient client, Printer out) throws InterruptedException {
     Snapshot now = client.snapshot();
-    OrderId head = now.order();
+    long most = follow ? count : Extent.of(out.isJson()).limit(spec(), "--count", count);
+    RecordLines lines =
+        follow
+            ? new RecordLines(
+                out, store::say, RecordLines::description, Long.MAX_VALUE, RecordLines.FOR_EVER)
+            : new RecordLines(out, store::say, RecordLines::description, most, now.order());
     if (after != null) {
-      lines(out, head).follow(client, now.history(), OrderId.of(after), prefixes);
+      lines.follow(client, now.history(), OrderId.of(after), prefixes);
     } else {
-      last(client, now, out);
+      last(most, client, now, lines);
     }
     return ExitCode.OK;
   }
 
-  /** The last {@code count} ones, or as many of them as are retained. */
-  private void last(OrdinalClient client, Snapshot now, Printer out) throws InterruptedException {
-    OrderId head = now.order();
+  /** Prints the last ones, or as many of them as are retained. */
+  private void last(long most, OrdinalClient client, Snapshot now, RecordLines lines)
+      throws InterruptedException {
+    OrderId start = OrderId.of(Math.max(0, now.order().value() - most));
     try {
-      lines(out, head)
-          .follow(client, now.history(), OrderId.of(Math.max(0, head.value() - count)), prefixes);
+      lines.follow(client, now.history(), start, prefixes);
     } catch (OrdinalException trimmed) {
+      // After the first line, a jump to the floor would leave a gap.
       RetainedRange retained =
-          trimmed.retained().filter(_ -> trimmed.newHistory().isEmpty()).orElseThrow(() -> trimmed);
-      lines(out, head).follow(client, now.history(), retained.floor(), prefixes);
+          trimmed
+              .retained()
+              .filter(_ -> trimmed.newHistory().isEmpty() && lines.isUntouched())
+              .orElseThrow(() -> trimmed);
+      lines.follow(client, now.history(), retained.floor(), prefixes);
     }
-  }
-
-  private RecordLines lines(Printer out, OrderId head) {
-    return follow
-        ? new RecordLines(
-            out, store::say, RecordLines::description, Long.MAX_VALUE, RecordLines.FOR_EVER)
-        : new RecordLines(out, store::say, RecordLines::description, count, head);
   }
 
   @Command(

@@ -9,6 +9,7 @@ import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
+import dev.ordinal.terminal.Extent;
 import dev.ordinal.terminal.Table;
 import dev.ordinal.terminal.Within;
 import java.util.Iterator;
@@ -37,7 +38,7 @@ public final class ScanVerb extends StoreVerb {
   @Option(
       names = "--limit",
       paramLabel = "N",
-      description = "The most rows to show (default: ${DEFAULT-VALUE}).")
+      description = "The most rows to show" + Extent.LIMIT_HELP)
   private long limit = 1000;
 
   @Parameters(
@@ -58,11 +59,12 @@ public final class ScanVerb extends StoreVerb {
   ExitCode run(OrdinalClient client, Printer out) {
     Snapshot snapshot = client.snapshot(reading.consistency());
     long order = snapshot.order().value();
+    long most = Extent.of(out.isJson()).limit(spec(), "--limit", limit);
     try (Stream<Row> found = snapshot.scan(range())) {
       Iterator<Row> rows = found.iterator();
       if (out.isJson()) {
-        printJson(order, rows, out);
-      } else if (printTable(rows, out)) {
+        printJson(order, rows, most, out);
+      } else if (printTable(rows, most, out)) {
         store.say("there is more after %,d rows; raise --limit or give START".formatted(limit));
       }
     }
@@ -70,22 +72,22 @@ public final class ScanVerb extends StoreVerb {
   }
 
   /** Streams one JSON object row by row, because it may not fit into memory. */
-  private void printJson(long order, Iterator<Row> rows, Printer out) {
+  private static void printJson(long order, Iterator<Row> rows, long most, Printer out) {
     out.write("{\"order\":" + order + ",\"rows\":[");
-    for (long count = 0; count < limit && out.isRead() && rows.hasNext(); count++) {
+    for (long count = 0; count < most && out.isRead() && rows.hasNext(); count++) {
       out.write((count == 0 ? "" : ",") + Printer.json(Shown.Entry.of(rows.next())));
     }
     out.print("],\"more\":" + (out.isRead() && rows.hasNext()) + "}");
   }
 
   /** Returns whether there is more. */
-  private boolean printTable(Iterator<Row> rows, Printer out) {
+  private static boolean printTable(Iterator<Row> rows, long most, Printer out) {
     if (!rows.hasNext()) {
       out.print(GetVerb.NOTHING);
       return false;
     }
     Table table = GetVerb.table();
-    for (long count = 0; count < limit && out.isRead() && rows.hasNext(); count++) {
+    for (long count = 0; count < most && out.isRead() && rows.hasNext(); count++) {
       GetVerb.add(rows.next(), table);
       if (table.size() == ROWS_A_PART) {
         out.print(table.text());
