@@ -19,6 +19,7 @@ import dev.ordinal.replay.source.RecordedSpan;
 import dev.ordinal.replay.trace.SharingSettings;
 import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.terminal.CommandLines;
+import dev.ordinal.terminal.Extent;
 import dev.ordinal.terminal.FatalErrors;
 import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Verb;
@@ -155,16 +156,24 @@ public final class ReplayMain extends Verb {
   @Override
   public Integer call() throws IOException {
     checkOptions();
-    Report report;
+    Played played;
     try (ProgressLine progress = new ProgressLine(err())) {
-      report = replay(progress);
+      played = replay(progress);
     }
+    Report report = measure(played, Extent.of(json));
     out().println(json ? ReportJson.of(report) : ReportText.of(report));
     out().flush();
     if (page != null) {
-      Files.writeString(page, ReportPage.of(report));
+      Files.writeString(page, ReportPage.of(measure(played, Extent.BRIEF)));
     }
     return 0;
+  }
+
+  private record Played(Trace trace, List<RunHistory> runs) {}
+
+  private Report measure(Played played, Extent extent) {
+    int classes = extent.choose(Integer.MAX_VALUE, Measures.CLASSES_SHOWN);
+    return Measures.of(played.trace(), seed, played.runs(), classes);
   }
 
   private void checkOptions() {
@@ -199,7 +208,7 @@ public final class ReplayMain extends Verb {
         .findFirst();
   }
 
-  private Report replay(ProgressLine progress) throws IOException {
+  private Played replay(ProgressLine progress) throws IOException {
     List<Contender> own = new ArrayList<>();
     for (Path source : sources) {
       own.add(PolicyFile.load(source));
@@ -237,7 +246,7 @@ public final class ReplayMain extends Verb {
     if (compete) {
       runs.add(player.play(COMPETING, contenders));
     }
-    return Measures.of(trace, seed, runs);
+    return new Played(trace, runs);
   }
 
   private List<Contender> contenders(List<Contender> own, Trace trace) {

@@ -2,6 +2,7 @@ package dev.ordinal.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.replay.measure.Report;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +42,29 @@ class TeamsIT {
             replay(Stream.concat(Stream.of("--json"), Stream.of(more)).toArray(String[]::new))
                 .out())
         .at("/runs/0");
+  }
+
+  @Test
+  void slurmJobsWaitForTheirGpuModelAndJsonHasEveryClass() throws IOException {
+    String nodes = "sn,cpu_milli,memory_mib,gpu,model\na,32000,99999,4,A100\nb,32000,99999,4,T4\n";
+    StringBuilder jobs = new StringBuilder("JobID|Submit|Elapsed|AllocTRES|QOS\n");
+    for (int id = 0; id < 10; id++) {
+      String gpus = id < 2 ? ",gres/gpu:a100=4,gres/gpu=4" : "";
+      jobs.append("%d|100|01:00:00|cpu=1,mem=1G,node=1%s|class%1$d\n".formatted(id, gpus));
+    }
+
+    Report.Run run =
+        ReplayCommand.run(
+                Stream.of(
+                    "--nodes=" + Files.writeString(folder.resolve("nodes.csv"), nodes),
+                    "--sacct=" + Files.writeString(folder.resolve("jobs.txt"), jobs),
+                    "--json"))
+            .report()
+            .runs()
+            .getFirst();
+
+    assertThat(run.tasks().delayed()).isEqualTo(1);
+    assertThat(run.classes()).hasSize(10);
   }
 
   @ParameterizedTest

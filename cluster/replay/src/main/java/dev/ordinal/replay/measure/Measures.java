@@ -7,6 +7,7 @@ import dev.ordinal.replay.trace.TraceInstance;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -18,15 +19,15 @@ import java.util.stream.Stream;
 
 /** Computes a {@link Report}. Real and simulated runs are measured alike. */
 public final class Measures {
-  /** Further classes are reported as one. */
-  private static final int CLASSES_MAX = 8;
+  /** People can compare so many. */
+  public static final int CLASSES_SHOWN = 8;
 
   private static final String OTHER_CLASSES = "(others)";
   private static final int STEPS_MAX = 1_000;
   private static final long SECOND = 1_000;
 
   private final Trace trace;
-  private final List<String> largestClasses;
+  private final Set<String> largestClasses;
 
   /** It depends on the trace alone: over a whole run, all schedulers allocate the same sum. */
   private final long window;
@@ -34,9 +35,9 @@ public final class Measures {
   private final long horizon;
   private final long step;
 
-  private Measures(Trace trace, List<RunHistory> runs) {
+  private Measures(Trace trace, List<RunHistory> runs, int classesMax) {
     this.trace = trace;
-    this.largestClasses = largestClasses(trace);
+    this.largestClasses = largestClasses(trace, classesMax);
     boolean hasEnd = trace.end() != Trace.NEVER;
     this.window = hasEnd ? Math.max(1, trace.end()) : trace.lastArrival() + SECOND;
     long busy = runs.stream().mapToLong(Measures::nearlyAllStarted).reduce(window, Math::max);
@@ -44,9 +45,14 @@ public final class Measures {
     this.step = Math.ceilDiv(horizon, STEPS_MAX);
   }
 
-  /** The trace must have a task that is not pinned. */
-  public static Report of(Trace trace, long seed, List<RunHistory> runs) {
-    Measures measures = new Measures(trace, runs);
+  /**
+   * The trace must have a task that is not pinned.
+   *
+   * @param classesMax further classes are reported as one
+   */
+  public static Report of(Trace trace, long seed, List<RunHistory> runs, int classesMax) {
+    Measures measures = new Measures(trace, runs, classesMax);
+    List<Report.Run> results = runs.stream().map(measures::run).toList();
     return new Report(
         trace.source(),
         seed,
@@ -55,20 +61,31 @@ public final class Measures {
         trace.scheduled().size(),
         seconds(measures.window),
         seconds(measures.step),
-        Stream.concat(trace.notes().stream(), runs.stream().flatMap(run -> run.notes().stream()))
+        Stream.of(
+                trace.notes().stream(),
+                runs.stream().flatMap(run -> run.notes().stream()),
+                results.stream()
+                    .filter(run -> run.tasks().leftWaiting() > 0)
+                    .map(Measures::starved))
+            .flatMap(notes -> notes)
             .distinct()
             .toList(),
-        runs.stream().map(measures::run).toList());
+        results);
   }
 
-  private static List<String> largestClasses(Trace trace) {
+  private static String starved(Report.Run run) {
+    return "The run '%s' left tasks waiting, so its waits and completion times are too low."
+        .formatted(run.name());
+  }
+
+  private static Set<String> largestClasses(Trace trace, int most) {
     SortedMap<String, Integer> sizes = new TreeMap<>();
     trace.scheduled().forEach(task -> sizes.merge(task.taskClass(), 1, Integer::sum));
     return sizes.entrySet().stream()
         .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())
-        .limit(CLASSES_MAX)
+        .limit(most)
         .map(Map.Entry::getKey)
-        .toList();
+        .collect(Collectors.toSet());
   }
 
   /** A few tasks may wait or run for months. They must not squeeze the rest out of a plot. */

@@ -1,6 +1,7 @@
 package dev.ordinal.replay.report;
 
 import dev.ordinal.replay.measure.Report;
+import dev.ordinal.terminal.Extent;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,6 +17,7 @@ final class Comparison {
   private static final int SHARES_MAX = 20;
 
   private final Report report;
+  private final Extent extent;
 
   /** Which values of a figure are better. */
   enum Better {
@@ -39,7 +41,8 @@ final class Comparison {
   /** The figures of each scheduler or share in a run that has several. */
   record Breakdown(String run, List<String> columns, List<List<String>> rows) {}
 
-  Comparison(Report report) {
+  Comparison(Report report, Extent extent) {
+    this.extent = extent;
     this.report = report;
   }
 
@@ -82,7 +85,7 @@ final class Comparison {
     return Stream.concat(byScheduler().stream(), byShare().stream()).toList();
   }
 
-  /** Shows the shares with the most tasks. The JSON has all. */
+  /** The shares with the most tasks come first. */
   private List<Breakdown> byShare() {
     List<String> columns =
         List.of(
@@ -102,7 +105,7 @@ final class Comparison {
                 columns,
                 run.shares().entrySet().stream()
                     .sorted(Comparator.comparingInt(each -> -each.getValue().count()))
-                    .limit(SHARES_MAX)
+                    .limit(extent.choose(Integer.MAX_VALUE, SHARES_MAX))
                     .map(each -> row(each.getKey(), each.getValue()))
                     .toList()))
         .toList();

@@ -1,6 +1,7 @@
 package dev.ordinal.replay.report;
 
 import dev.ordinal.replay.measure.Report;
+import dev.ordinal.terminal.Extent;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +22,7 @@ public final class ReportPage {
       List<Comparison.Breakdown> breakdowns) {}
 
   public static String of(Report report) throws IOException {
-    Comparison comparison = new Comparison(report);
+    Comparison comparison = new Comparison(report, Extent.WHOLE);
     PageData data =
         new PageData(
             report,

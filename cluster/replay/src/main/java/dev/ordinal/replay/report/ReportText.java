@@ -2,6 +2,7 @@ package dev.ordinal.replay.report;
 
 import dev.ordinal.common.Printable;
 import dev.ordinal.replay.measure.Report;
+import dev.ordinal.terminal.Extent;
 import dev.ordinal.terminal.Table;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,7 @@ public final class ReportText {
   private ReportText() {}
 
   public static String of(Report report) {
-    Comparison comparison = new Comparison(report);
+    Comparison comparison = new Comparison(report, Extent.ofText());
     List<List<String>> rows = new ArrayList<>();
     List<Comparison.Section> sections = new ArrayList<>(comparison.overall());
     if (comparison.classes().size() > 1) {

@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class CsvTrace {
   private static final String CREATION = "creation_time";
   private static final String DELETION = "deletion_time";
+  private static final String SCHEDULED = "scheduled_time";
   private static final String PRIORITY = "priority";
   private static final String COUNT = "count";
   private static final String LIMIT = "time_limit";
@@ -97,7 +98,7 @@ public final class CsvTrace {
       instances.add(instance(node, further.of(rows.get(instances.size()))));
     }
     TraceBuilder trace = new TraceBuilder(instances);
-    further.noteDropped("attributes", trace);
+    further.note("attributes", trace);
     return trace;
   }
 
@@ -133,6 +134,7 @@ public final class CsvTrace {
             ? priorityOf(qos)
             : (int) row.integer(PRIORITY, Integer.MIN_VALUE, Integer.MAX_VALUE);
     ResourceRequest request = task.request();
+    countDepartures(task, row);
     Demand demand =
         new Demand(
             request.cpuMilli(),
@@ -149,10 +151,26 @@ public final class CsvTrace {
         terms(row));
   }
 
-  private static Terms terms(CsvRow row) throws MalformedCsvException {
+  private void countDepartures(PendingTask task, CsvRow row) {
+    if (task.request().gpus() == 0
+        && !(row.text("gpu_milli").matches("[0.,]*") && task.request().models().isEmpty())) {
+      trace.count(
+          "Tasks that get no GPU despite gpu_milli or gpu_spec, because num_gpu is 0", task.name());
+    }
+    String scheduled = row.has(SCHEDULED) ? row.text(SCHEDULED) : row.text(CREATION);
+    if (row.has(SCHEDULED) && scheduled.isEmpty()) {
+      trace.count(
+          "Tasks that never got a scheduled_time, but run for as long as they existed",
+          task.name());
+    } else if (!scheduled.equals(row.text(CREATION))) {
+      trace.count("Tasks whose duration includes their wait until scheduled_time", task.name());
+    }
+  }
+
+  private Terms terms(CsvRow row) throws MalformedCsvException {
     return new Terms(
         row.text(COUNT).isEmpty() ? 1 : (int) row.integer(COUNT, 1, Trace.TASKS_MAX),
-        Terms.shareOf(row.text("share")),
+        trace.share(row.text("share")),
         precedence(row),
         row.text(LIMIT).isEmpty()
             ? null

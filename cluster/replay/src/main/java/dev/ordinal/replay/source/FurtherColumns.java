@@ -1,5 +1,6 @@
 package dev.ordinal.replay.source;
 
+import com.google.common.collect.Maps;
 import dev.ordinal.batch.model.JobOptions;
 import dev.ordinal.demo.workload.CsvRow;
 import dev.ordinal.demo.workload.MalformedCsvException;
@@ -11,6 +12,7 @@ import dev.ordinal.replay.trace.Speeds;
 import dev.ordinal.replay.trace.TraceTask;
 import dev.ordinal.scheduler.chain.Gpu;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -30,11 +32,15 @@ final class FurtherColumns {
   private final Set<String> speeds = new HashSet<>();
   private final List<String> dropped = new ArrayList<>();
 
-  private FurtherColumns() {}
+  private final boolean hasUntitled;
+
+  private FurtherColumns(List<CsvRow> rows) {
+    this.hasUntitled = rows.stream().anyMatch(CsvRow::hasUntitledValue);
+  }
 
   /** Reads those of instances. */
   static FurtherColumns ofNodes(List<CsvRow> rows, Set<String> used) {
-    FurtherColumns columns = new FurtherColumns();
+    FurtherColumns columns = new FurtherColumns(rows);
     titles(rows, used).forEach(title -> columns.add(title, rows, FurtherColumns::isAttribute));
     return columns;
   }
@@ -47,7 +53,7 @@ final class FurtherColumns {
         .map(Speeds.TAG_PREFIX::concat)
         .filter(tag -> isTag(tag, ""))
         .forEach(tag -> speedTags.put(CsvRow.columnOf(tag), tag));
-    FurtherColumns columns = new FurtherColumns();
+    FurtherColumns columns = new FurtherColumns(rows);
     for (String title : titles(rows, used)) {
       String column = CsvRow.columnOf(title);
       String speed = speedTags.get(column);
@@ -62,7 +68,7 @@ final class FurtherColumns {
             "The column %s names no model of the nodes, so it sets no speed.".formatted(title));
       }
     }
-    columns.noteDropped("tags", trace);
+    columns.note("tags", trace);
     return columns;
   }
 
@@ -104,7 +110,17 @@ final class FurtherColumns {
     }
   }
 
-  void noteDropped(String kind, TraceBuilder trace) {
+  /** Names the columns that a replay only passes on, or leaves out. */
+  void note(String kind, TraceBuilder trace) {
+    Collection<String> passed = Maps.filterKeys(names, each -> !speeds.contains(each)).values();
+    if (!passed.isEmpty()) {
+      trace.note(
+          "These columns only become %s, for custom schedulers to read: %s."
+              .formatted(kind, String.join(", ", passed)));
+    }
+    if (hasUntitled) {
+      trace.note("A column without a name cannot give %s, and is left out.".formatted(kind));
+    }
     if (!dropped.isEmpty()) {
       trace.note(
           ("These columns cannot be %s, and are left out: %s."

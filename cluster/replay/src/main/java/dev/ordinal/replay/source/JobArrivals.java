@@ -44,6 +44,12 @@ final class JobArrivals {
       arrive(job.name(), 0, job.parts(), now);
     } else {
       JobRequest wish = job.request();
+      if (!wish.optionsOrNone().dependencies().isEmpty() || wish.optionsOrNone().sequential()) {
+        log.count("Jobs whose dependencies are not modelled", job.name());
+      }
+      if (wish.deadlineSeconds() > 0) {
+        log.count("Jobs whose deadline is not modelled", job.name());
+      }
       TaskDefinition definition = demands.definition(wish.taskDefinition());
       Demand demand =
           Demands.of(

@@ -32,7 +32,11 @@ final class ServiceArrivals {
   }
 
   void service(Service service, long now) {
-    services.put(service.group(), service);
+    if (services.put(service.group(), service) == null
+        && service.placementConstraints().stream().anyMatch(each -> each.expression() == null)) {
+      log.count(
+          "Services whose constraint distinctInstance is not modelled", service.serviceName());
+    }
     balance(service, now);
   }
 

@@ -75,7 +75,10 @@ final class SlurmValues {
       if (sign < 1) {
         throw new IllegalArgumentException("a list such as cpu=8,mem=16G,node=1");
       }
-      amounts.put(part.substring(0, sign).toLowerCase(Locale.ROOT), part.substring(sign + 1));
+      String name = part.substring(0, sign).strip().toLowerCase(Locale.ROOT);
+      if (amounts.put(name, part.substring(sign + 1).strip()) != null) {
+        throw new IllegalArgumentException("a list that has %s only once".formatted(name));
+      }
     }
     return amounts;
   }

@@ -1,7 +1,8 @@
 package dev.ordinal.replay.source;
 
 import com.google.common.base.Splitter;
-import com.google.common.primitives.ImmutableLongArray;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Multimaps;
 import dev.ordinal.common.Printable;
 import dev.ordinal.replay.trace.Resources;
 import dev.ordinal.replay.trace.Terms;
@@ -16,14 +17,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
@@ -33,71 +30,13 @@ import org.jspecify.annotations.Nullable;
  * semicolon, and a line of 18 numbers for each job, in which -1 means unknown.
  */
 public final class SwfTrace {
-  private static final List<String> FIELDS =
-      List.of(
-          "job number",
-          "submit time",
-          "wait time",
-          "run time",
-          "allocated processors",
-          "average CPU time",
-          "used memory",
-          "requested processors",
-          "requested time",
-          "requested memory",
-          "status",
-          "user",
-          "group",
-          "executable",
-          "queue",
-          "partition",
-          "preceding job",
-          "think time");
-  private static final Set<String> UNUSED =
-      Set.of(
-          "wait time",
-          "average CPU time",
-          "used memory",
-          "status",
-          "executable",
-          "partition",
-          "preceding job",
-          "think time");
-
-  private static final Pattern SIZE =
-      Pattern.compile("(?i);\\s*Max(Procs|Nodes)\\s*:\\s*(\\d{1,7})\\b.*");
-  private static final Pattern NUMBER = Pattern.compile("-?\\d{1,12}(\\.\\d+)?");
   private static final Splitter WORDS = Splitter.onPattern("[\\s,;]+").omitEmptyStrings();
   private static final int LINE_BYTES_MAX = 64 << 10;
-  private static final long VALUE_MAX = 4_000_000_000L;
-  private static final long PROCESSORS_MAX = Integer.MAX_VALUE / CsvTrace.CORE;
   private static final int KIB = 1_024;
 
-  private final List<Job> jobs = new ArrayList<>();
-
-  /** The numbers of processors and nodes that the header states, by the word in lower case. */
-  private final Map<String, Long> sizes = new HashMap<>();
-
-  private record Job(ImmutableLongArray values) {
-    long get(String field) {
-      return values.get(FIELDS.indexOf(field));
-    }
-
-    boolean uses(String field, boolean hasMemory) {
-      return switch (field) {
-        case "requested memory" -> hasMemory;
-        case "requested processors" -> get(field) == processors();
-        case "user" -> get("group") < 0;
-        default -> !UNUSED.contains(field);
-      };
-    }
-
-    long processors() {
-      return get("allocated processors") > 0
-          ? get("allocated processors")
-          : get("requested processors");
-    }
-  }
+  private final SwfHeader header = new SwfHeader();
+  private final List<SwfJob> records = new ArrayList<>();
+  private int titles;
 
   private SwfTrace() {}
 
@@ -115,7 +54,7 @@ public final class SwfTrace {
     try (InputStream in = unpacked(file)) {
       reader.readLines(file, new TextLines(in, LINE_BYTES_MAX));
     }
-    long processors = reader.processors();
+    long processors = reader.header.processors(reader.largestJob());
     TraceBuilder trace =
         nodes == null
             ? new TraceBuilder(
@@ -123,6 +62,9 @@ public final class SwfTrace {
                     new TraceInstance(
                         "all", new Resources(processors * CsvTrace.CORE, 0, 0), List.of())))
             : CsvTrace.onNodes(nodes);
+    if (nodes == null) {
+      reader.header.notePool(processors, trace);
+    }
     reader.addJobs(trace, nodes != null);
     return trace.build(
         String.valueOf(file.getFileName()),
@@ -153,85 +95,107 @@ public final class SwfTrace {
 
   /** Any text before the first job is a title, or the names of the fields. */
   private void readLine(String line) {
-    Matcher size = SIZE.matcher(line);
     List<String> words = WORDS.splitToList(line);
-    if (size.matches()) {
-      sizes.put(size.group(1).toLowerCase(Locale.ROOT), Long.parseLong(size.group(2)));
-    } else if (!words.isEmpty()
-        && !line.startsWith(";")
-        && !line.startsWith("#")
-        && (!jobs.isEmpty() || words.getFirst().matches("\\d+"))) {
-      Trace.requireTasksWithinLimit(jobs.size() + 1L);
-      jobs.add(job(words));
+    if (words.isEmpty() || line.startsWith(";") || line.startsWith("#")) {
+      header.read(line);
+    } else if (records.isEmpty() && !SwfJob.NUMBER.matcher(words.getFirst()).matches()) {
+      titles++;
+    } else {
+      Trace.requireTasksWithinLimit(records.size() + 1L);
+      records.add(SwfJob.parse(words));
     }
   }
 
-  private static Job job(List<String> words) {
-    if (words.size() != FIELDS.size()) {
-      throw new IllegalArgumentException(
-          "a job has %d fields in the Standard Workload Format, and this line has %d"
-              .formatted(FIELDS.size(), words.size()));
-    }
-    long[] values = new long[FIELDS.size()];
-    for (int index = 0; index < values.length; index++) {
-      String word = words.get(index);
-      long most = FIELDS.get(index).endsWith("processors") ? PROCESSORS_MAX : VALUE_MAX;
-      if (!NUMBER.matcher(word).matches() || Double.parseDouble(word) > most) {
-        throw new IllegalArgumentException(
-            "the %s is '%s'; it must be a number up to %d, or -1"
-                .formatted(FIELDS.get(index), word, most));
+  private long largestJob() {
+    return records.stream().mapToLong(SwfJob::processors).reduce(1, Math::max);
+  }
+
+  /** A job that was preempted has a line for each part, and perhaps one for the whole. */
+  private List<SwfJob> jobs(TraceBuilder trace) {
+    Set<String> whole =
+        records.stream()
+            .filter(job -> !job.isPartial())
+            .map(SwfJob::name)
+            .collect(Collectors.toSet());
+    ListMultimap<String, SwfJob> parts =
+        Multimaps.index(records.stream().filter(SwfJob::isPartial).iterator(), SwfJob::name);
+    List<SwfJob> jobs = new ArrayList<>();
+    Set<String> joined = new HashSet<>();
+    for (SwfJob record : records) {
+      if (!record.isPartial()) {
+        jobs.add(record);
+      } else if (joined.add(record.name())) {
+        trace.count("Jobs that ran in several parts, and now run in one piece", record.name());
+        if (!whole.contains(record.name())) {
+          jobs.add(SwfJob.join(parts.get(record.name())));
+        }
       }
-      values[index] = Math.round(Double.parseDouble(word));
     }
-    return new Job(ImmutableLongArray.copyOf(values));
+    return jobs;
   }
 
-  /** Without a header, the largest job shows how many there are at least. */
-  private long processors() {
-    long largest = jobs.stream().mapToLong(Job::processors).reduce(1, Math::max);
-    return Math.min(
-        PROCESSORS_MAX,
-        sizes.getOrDefault("procs", Math.max(largest, sizes.getOrDefault("nodes", 0L))));
-  }
-
-  private void addJobs(TraceBuilder trace, boolean hasMemory) {
+  private void addJobs(TraceBuilder trace, boolean hasNodes) {
     Set<String> names = new HashSet<>();
-    for (Job job : jobs) {
-      if (job.processors() <= 0 || job.get("run time") < 0 || job.get("submit time") < 0) {
+    for (SwfJob job : jobs(trace)) {
+      String name = job.name();
+      if (!job.hasRun()) {
         trace.skip();
-        continue;
+      } else if (names.add(name)) {
+        trace.add(task(job, name, trace, hasNodes));
+      } else {
+        trace.count("Lines that repeat a job number, and count as further jobs", name);
+        trace.add(task(job, name + "-" + trace.size(), trace, hasNodes));
       }
-      String name = "job-" + job.get("job number");
-      trace.add(task(job, names.add(name) ? name : name + "-" + trace.size(), trace, hasMemory));
     }
     trace.noteUnused(
-        FIELDS.stream()
-            .filter(field ->
-                jobs.stream().anyMatch(job -> job.get(field) >= 0 && !job.uses(field, hasMemory)))
+        SwfJob.FIELDS.stream()
+            .filter(field -> records.stream().anyMatch(job -> job.ignores(field, hasNodes)))
             .toList());
+    header.note(records.size(), hasNodes, trace);
+    if (titles > 0) {
+      trace.note("Lines of text before the first job, which are left out: %d.".formatted(titles));
+    }
   }
 
-  private static TraceTask task(Job job, String name, TraceBuilder trace, boolean hasMemory) {
+  private TraceTask task(SwfJob job, String name, TraceBuilder trace, boolean hasMemory) {
+    if (job.get("preceding job") > 0) {
+      trace.count("Jobs that arrive at their submit time, not after their preceding job", name);
+    }
+    // The format gives memory in KiB for each processor.
     long memory =
         hasMemory
             ? Math.ceilDiv(Math.max(0, job.get("requested memory")) * job.processors(), KIB)
             : 0;
     Resources total = new Resources(job.processors() * CsvTrace.CORE, memory, 0);
-    int count = trace.tasksFor(total);
-    long limit = job.get("requested time");
+    TraceBuilder.Gang gang = trace.divide(name, total, List.of(), 0);
     return new TraceTask(
         name,
         job.get("queue") < 0 ? CsvTrace.NO_CLASS : "queue-" + job.get("queue"),
         0,
-        TraceBuilder.part(total, count),
-        job.get("submit time") * CsvTrace.SECOND,
-        job.get("run time") * CsvTrace.SECOND,
+        gang.demand(),
+        job.millis("submit time"),
+        job.millis("run time"),
         null,
-        new Terms(
-            count, share(job), null, limit > 0 ? Math.min(limit, Terms.LIMIT_SECONDS_MAX) : null));
+        new Terms(gang.count(), share(job), null, limitSeconds(job, trace)));
   }
 
-  private static @Nullable String share(Job job) {
+  private @Nullable Long limitSeconds(SwfJob job, TraceBuilder trace) {
+    long limit = job.get("requested time");
+    if (limit <= 0) {
+      return null;
+    } else if (header.allowsOveruse() && job.get("run time") > limit) {
+      trace.count(
+          "Jobs whose time limit is raised to their run time, for AllowOveruse", job.name());
+      limit = job.get("run time");
+    }
+    if (limit > Terms.LIMIT_SECONDS_MAX) {
+      trace.count(
+          "Jobs whose time limit is lowered to the longest that a task can have", job.name());
+    }
+    return Math.min(limit, Terms.LIMIT_SECONDS_MAX);
+  }
+
+  private static @Nullable String share(SwfJob job) {
     return Stream.of("group", "user")
         .filter(field -> job.get(field) >= 0)
         .map(field -> field + "-" + job.get(field))

@@ -36,6 +36,7 @@ final class TaskLog {
   /** Holds the gangs that run, by their group. */
   private final Map<String, RecordedTask> gangs = new HashMap<>();
 
+  private final Tally tally = new Tally();
   private int withdrawn;
 
   /** What is known of a task before it starts. */
@@ -114,6 +115,11 @@ final class TaskLog {
     run(task, life, now);
   }
 
+  /** See {@link Tally#count}. */
+  void count(String kind, String name) {
+    tally.count(kind, name);
+  }
+
   int size() {
     return lives.size();
   }
@@ -142,16 +148,17 @@ final class TaskLog {
   }
 
   List<String> notes() {
-    return Stream.of(
-            note(
-                "Tasks that keep their instance, as daemons or from before the span",
-                lives.stream().filter(life -> life.isPinned).count()),
-            note(
-                "Tasks that had not finished by the end, and so never end in the replay",
-                lives.stream().filter(life -> !life.isPinned && !life.hasEnded()).count()),
-            note("Tasks that were withdrawn before they started, and are left out", withdrawn))
-        .flatMap(Optional::stream)
-        .toList();
+    Stream<String> own =
+        Stream.of(
+                note(
+                    "Tasks that keep their instance, as daemons or from before the span",
+                    lives.stream().filter(life -> life.isPinned).count()),
+                note(
+                    "Tasks that had not finished by the end, and so never end in the replay",
+                    lives.stream().filter(life -> !life.isPinned && !life.hasEnded()).count()),
+                note("Tasks that were withdrawn before they started, and are left out", withdrawn))
+            .flatMap(Optional::stream);
+    return Stream.concat(tally.notes().stream(), own).toList();
   }
 
   private static Optional<String> note(String which, long count) {

@@ -34,18 +34,18 @@ public final class TiresiasTrace {
         throw row.malformed("job_id", "different in each row");
       }
       Resources total = new Resources(0, 0, row.integer("num_gpu", 1, Trace.TASKS_MAX) * Gpu.WHOLE);
-      int count = trace.tasksFor(total);
+      TraceBuilder.Gang gang = trace.divide(name, total, List.of(), 0);
       jobs.put(
           row,
           new TraceTask(
               name,
               CsvTrace.NO_CLASS,
               0,
-              TraceBuilder.part(total, count),
+              gang.demand(),
               row.integer("submit_time", 0, CsvTrace.SECONDS_MAX) * CsvTrace.SECOND,
               row.integer("duration", 0, CsvTrace.SECONDS_MAX) * CsvTrace.SECOND,
               null,
-              new Terms(count, null, null, null)));
+              new Terms(gang.count(), null, null, null)));
     }
     trace.addRows(jobs, Set.copyOf(COLUMNS));
     return trace.build(String.valueOf(file.getFileName()), String.valueOf(nodes.getFileName()));

@@ -5,6 +5,7 @@ import dev.ordinal.demo.workload.CsvRow;
 import dev.ordinal.demo.workload.MalformedCsvException;
 import dev.ordinal.replay.trace.Demand;
 import dev.ordinal.replay.trace.Resources;
+import dev.ordinal.replay.trace.Terms;
 import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.replay.trace.TraceInstance;
 import dev.ordinal.replay.trace.TraceTask;
@@ -16,11 +17,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the tasks of a file, and leaves out those that cannot run. Those would wait for ever
@@ -35,6 +39,14 @@ final class TraceBuilder {
   private final List<TraceTask> kept = new ArrayList<>();
   private final List<TraceTask> tooLarge = new ArrayList<>();
   private final Set<String> notes = new LinkedHashSet<>();
+  private final Tally tally = new Tally();
+
+  /** Holds the first team of each share. */
+  private final Map<String, String> teams = new HashMap<>();
+
+  /** Holds the GPU models that tasks need, and no instance has. */
+  private final Set<String> missingModels = new TreeSet<>();
+
   private long rowsWithoutWork;
 
   private record Kind(Resources capacity, String gpuModel) {
@@ -76,6 +88,20 @@ final class TraceBuilder {
     notes.add(sentence);
   }
 
+  /** See {@link Tally#count}. */
+  void count(String kind, String name) {
+    tally.count(kind, name);
+  }
+
+  /** Returns the share of a team, whose name is any text; null if that is empty. */
+  @Nullable String share(String team) {
+    String share = Terms.shareOf(team);
+    if (share != null && !teams.computeIfAbsent(share, _ -> team).equals(team)) {
+      note("'%s' and '%s' count as one share, %s.".formatted(teams.get(share), team, share));
+    }
+    return share;
+  }
+
   /** Notes the columns or fields that have values, but no meaning in a replay. */
   void noteUnused(List<String> names) {
     if (!names.isEmpty()) {
@@ -91,6 +117,15 @@ final class TraceBuilder {
   void add(TraceTask task) {
     Trace.requireTasksWithinLimit(size() + 1L);
     (fits(task) ? kept : tooLarge).add(task);
+    for (String model : task.demand().gpu().models()) {
+      if (gpuModels().noneMatch(model::equals)) {
+        missingModels.add(model);
+      }
+    }
+    if (task.duration() != Trace.NEVER && task.duration() > task.terms().limitMillis()) {
+      count(
+          "Tasks that ran longer than their time limit, at which a replay stops them", task.name());
+    }
   }
 
   /** Adds the task of each row. Its columns become tags, unless they are {@code used}. */
@@ -104,7 +139,7 @@ final class TraceBuilder {
   }
 
   Stream<String> gpuModels() {
-    return instances.stream().map(TraceInstance::gpuModel).distinct();
+    return kinds.keySet().stream().map(Kind::gpuModel).distinct().sorted();
   }
 
   private boolean fits(TraceTask task) {
@@ -119,24 +154,40 @@ final class TraceBuilder {
     return count <= Math.min(room, JobRequest.GANG_MAX);
   }
 
+  /** A job as so many equal tasks. */
+  record Gang(Demand demand, int count) {}
+
   /**
-   * Returns the fewest equal tasks into which a job of this total size must be divided, so that
-   * they fit the empty cluster.
+   * Divides the total size of a job evenly, and counts what that changes.
+   *
+   * @param models the GPU models that will do; empty: any
+   * @param nodes the job had so many; 0: take the fewest tasks that fit the empty cluster
    */
-  int tasksFor(Resources total) {
-    return IntStream.rangeClosed(1, JobRequest.GANG_MAX)
-        .filter(count -> fits(part(total, count), count))
-        .findFirst()
-        .orElse(1);
+  Gang divide(String job, Resources total, List<String> models, int nodes) {
+    int count =
+        nodes > 0
+            ? nodes
+            : IntStream.rangeClosed(1, JobRequest.GANG_MAX)
+                .filter(tasks -> fits(part(total, models, tasks), tasks))
+                .findFirst()
+                .orElse(1);
+    Demand part = part(total, models, count);
+    if (part.gpu().totalMilli() * count > total.gpuMilli()) {
+      count("Jobs that get more GPUs than they had, because their tasks must be equal", job);
+    }
+    if (nodes > 1 && kinds.keySet().stream().anyMatch(kind -> kind.room(part) > 1)) {
+      count("Jobs that had several nodes, but whose tasks may share a node in a replay", job);
+    }
+    return new Gang(part, count);
   }
 
   /** Returns the demand of one of so many tasks. GPUs are whole, so their number is rounded up. */
-  static Demand part(Resources total, int count) {
+  private static Demand part(Resources total, List<String> models, int count) {
     int gpus = Math.toIntExact(Math.ceilDiv(total.gpuMilli(), (long) Gpu.WHOLE * count));
     return new Demand(
         Math.ceilDiv(total.cpu(), count),
         Math.ceilDiv(total.memory(), count),
-        gpus == 0 ? GpuNeed.NONE : GpuNeed.whole(gpus));
+        gpus == 0 ? GpuNeed.NONE : GpuNeed.whole(gpus).ofModels(models));
   }
 
   /**
@@ -150,9 +201,11 @@ final class TraceBuilder {
       throw new IllegalArgumentException(
           tooLarge.isEmpty()
               ? "%s has no job with a size and a run time".formatted(tasks)
-              : "no task of %s fits on a node of %s; check the units of both"
-                  .formatted(tasks, nodes));
+              : "no task of %s fits on a node of %s; check the units of both%s"
+                  .formatted(tasks, nodes, missingModels().map(". "::concat).orElse("")));
     }
+    tally.notes().forEach(this::note);
+    missingModels().ifPresent(this::note);
     if (!tooLarge.isEmpty()) {
       note(
           String.format(
@@ -175,6 +228,14 @@ final class TraceBuilder {
               rowsWithoutWork + size()));
     }
     return new Trace(tasks + " on " + nodes, instances, kept, Trace.NEVER, List.copyOf(notes));
+  }
+
+  private Optional<String> missingModels() {
+    return missingModels.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "Tasks ask for GPU models that no node has in its column model: %s."
+                .formatted(String.join(", ", missingModels)));
   }
 
   /** Work is size times duration. If some task never ends, only the sizes count. */

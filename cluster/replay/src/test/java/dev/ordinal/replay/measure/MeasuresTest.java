@@ -103,6 +103,6 @@ class MeasuresTest {
             List.of());
     RunHistory run =
         new RunHistory("mine", List.of(tasks), new TreeMap<>(), trace.end(), List.of());
-    return Measures.of(trace, 1, List.of(run)).runs().getFirst();
+    return Measures.of(trace, 1, List.of(run), Measures.CLASSES_SHOWN).runs().getFirst();
   }
 }

@@ -82,7 +82,7 @@ class JobPolicyIT {
     assertThat(run.tasks().getLast().attempts())
         .extracting(Attempt::held)
         .containsExactly(new Period(10_000, 20_000), new Period(30_000, 37_000));
-    Report.Tasks figures = Measures.of(trace, 1, List.of(run)).runs().getFirst().tasks();
+    Report.Tasks figures = Measures.of(trace, 1, List.of(run), 1).runs().getFirst().tasks();
     assertThat(figures.lostSeconds()).isEqualTo(4);
     assertThat(figures.completionSeconds().mean()).isEqualTo(32);
   }

@@ -50,6 +50,27 @@ class CsvTraceTest {
   }
 
   @Test
+  void fieldsThatChangeNothingAreCounted() throws IOException {
+    Trace trace =
+        read(
+            HEADER
+                + """
+                ,gpu_spec,share,creation_time,scheduled_time
+                a,1,1,0,500,,x.y,1,1
+                b,1,1,1,500,T4|K80,x_y,1,9
+                c,1,1,0,0,,,1,
+                """);
+
+    assertThat(String.join(" ", trace.notes()))
+        .contains(
+            "num_gpu is 0: 1, the first being a.",
+            "until scheduled_time: 1, the first being b.",
+            "as long as they existed: 1, the first being c.",
+            "column model: K80.",
+            "'x.y' and 'x_y' count as one share");
+  }
+
+  @Test
   void anEndBeforeTheArrivalIsRefusedWithItsPlace() {
     assertThatThrownBy(() -> read(HEADER + ",creation_time,deletion_time\na,1,1,0,0,20,19\n"))
         .hasMessageContainingAll("line 2, column deletion_time", "'19'", "from 20");

@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SacctTraceTest {
   private static final String JOBS =
@@ -49,7 +51,7 @@ class SacctTraceTest {
                 "job-7",
                 "high",
                 0,
-                new Demand(8_000, 768, GpuNeed.whole(8)),
+                new Demand(8_000, 768, GpuNeed.whole(8).ofModels(List.of("A100"))),
                 first,
                 90_000_000,
                 null,
@@ -66,6 +68,9 @@ class SacctTraceTest {
                 new Terms(1, "nlp", null, null).tagged(List.of(new Tag("JobName", "sweep")))));
     assertThat(trace.notes())
         .containsExactly(
+            "These columns only become tags, for custom schedulers to read: JobName.",
+            "Job steps, which are left out because their jobs hold the resources: 1,"
+                + " the first being 7.batch.",
             "Jobs that never ran, or have no known size or run time, are left out: 1 of 3.");
   }
 
@@ -123,8 +128,76 @@ class SacctTraceTest {
                 new Terms(2, "ann", null, 120L)));
   }
 
+  /** Reads a plain job, and after it one with these further fields. */
+  private Trace readOne(String id, String columns, String fields) throws IOException {
+    String plain = "|".repeat(columns.length() - columns.replace("|", "").length());
+    return read(
+        "JobID|Submit|Elapsed|NCPUS|%s\n1|100|01:00|1|%s\n%s|100|01:00|4|%s\n"
+            .formatted(columns, plain, id, fields));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          2      ; AllocTRES ; cpu=1,gres/shard=2             ; whose gres/shard is not modelled: 1
+          2      ; AllocTRES ; cpu=1,gres/mps=50              ; whose gres/mps is not modelled: 1
+          2      ; AllocTRES ; cpu=1,license/ansys=3          ; whose license/ansys is not modelled
+          2      ; AllocTRES ; cpu=1,gres/gpu:1g.10gb=1       ; in its column model: 1g.10gb.
+          2      ; AllocTRES ; gres/gpu:a100=1,gres/gpu:t4=1  ; GPUs of several models
+          2      ; AllocTRES ; gres/gpu:a100=1,gres/gpu=2     ; only some of their GPUs
+          2      ; AllocTRES ; cpu=2,gres/gpu=3,node=2        ; more GPUs than they had
+          2      ; AllocTRES ; cpu=2,node=2                   ; may share a node
+          2      ; Timelimit ; Partition_Limit                ; does not state theirs: 1
+          2      ; Timelimit ; 00:30                          ; a replay stops them: 1
+          2      ; State     ; RUNNING                        ; had not ended
+          2      ; Constraints ; skylake                      ; schedulers to read: Constraints.
+          2      ; Account|  ; a|lost                         ; A column without a name
+          1      ; Account   ; a                              ; repeat a job
+          2+1    ; Account   ; a                              ; heterogeneous
+          2_[1-9]; Account   ; a                              ; Ranges of array tasks
+          """)
+  void whatAReplayCannotModelIsNamed(String id, String columns, String fields, String note)
+      throws IOException {
+    assertThat(String.join(" ", readOne(id, columns, fields).notes())).contains(note);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100Mc, 400", "100Mn, 200", "0.25G, 256", "0n, 0"})
+  void requestedMemoryIsForACpuANodeOrTheJob(String memory, long mib) throws IOException {
+    TraceTask job = readOne("2", "NNodes|ReqMem", "2|" + memory).tasks().getLast();
+
+    assertThat(job.demand().memory() * job.terms().count()).isEqualTo(mib);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"gres/gpu:a100=1, gres/gpu=1, 0", "gres/gpu=1, gres/gpu:a100=1, 1"})
+  void theRequestDecidesWhetherAJobNeedsAModel(String had, String asked, int models)
+      throws IOException {
+    TraceTask job = readOne("2", "AllocTRES|ReqTRES", had + "|" + asked).tasks().getLast();
+
+    assertThat(job.demand().gpu().models()).hasSize(models);
+  }
+
+  @Test
+  void aJobArrivesWhenItIsEligibleAndNamesAreNoSpecialValues() throws IOException {
+    assertThat(readOne("2", "Eligible|Account|QOS", "500|none|unlimited").tasks().getLast())
+        .extracting(TraceTask::arrival, job -> job.terms().share(), TraceTask::taskClass)
+        .containsExactly(500_000L, "none", "unlimited");
+  }
+
+  @Test
+  void aSuspensionIsNoRunTime() throws IOException {
+    assertThat(read("JobID|Submit|Start|End|Suspended|NCPUS\n1|1|10|100|00:30|1\n").tasks())
+        .extracting(TraceTask::duration)
+        .containsExactly(60_000L);
+  }
+
   @Test
   void whatCannotBeReadIsNamed() {
+    assertThatThrownBy(() -> readOne("2", "ReqMem", "1Gn")).hasMessageContaining("NNodes");
+    assertThatThrownBy(() -> readOne("2", "AllocTRES", "cpu=1,cpu=2")).hasMessageContaining("once");
     assertThatThrownBy(() -> read(JOBS.replace("2026-03-01T09:00:00", "3/1/26 9:00")))
         .hasMessageContaining("line 2, column submit: '3/1/26 9:00'");
     assertThatThrownBy(() -> read(JOBS.replace("mem=100M", "mem=lots")))

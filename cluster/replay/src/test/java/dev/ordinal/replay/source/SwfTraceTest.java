@@ -2,6 +2,7 @@ package dev.ordinal.replay.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.ordinal.replay.trace.Demand;
 import dev.ordinal.replay.trace.Terms;
@@ -66,6 +67,8 @@ class SwfTraceTest {
     assertThat(trace.notes())
         .containsExactly(
             "A replay does not use these columns: wait time, status, user.",
+            "Tasks that ran longer than their time limit, at which a replay stops them: 1,"
+                + " the first being job-3.",
             "Jobs that never ran, or have no known size or run time, are left out: 1 of 3.");
   }
 
@@ -105,6 +108,50 @@ class SwfTraceTest {
       String jobs = JOBS.replace(" ", separator).replace("\n", "\r\n\r\n");
       assertThat(read("\uFEFFOur jobs\n" + HEADER + jobs).tasks()).as(separator).isEqualTo(clean);
     }
+  }
+
+  private static String line(int job, String submitted, String ran, int status) {
+    return "%d %s -1 %s 4 -1 -1 4 50 -1 %d -1 -1 -1 -1 -1 -1 -1\n"
+        .formatted(job, submitted, ran, status);
+  }
+
+  @Test
+  void theLinesOfAPreemptedJobAreOneJob() throws IOException {
+    String parts = line(1, "5", "10", 2) + line(1, "-1", "20", 3);
+
+    for (String jobs : List.of(parts, line(1, "5", "30", 1) + parts)) {
+      Trace trace = read(HEADER + jobs);
+      assertThat(trace.tasks())
+          .extracting(TraceTask::arrival, TraceTask::duration)
+          .containsExactly(tuple(5_000L, 30_000L));
+      assertThat(trace.notes()).anyMatch(note -> note.contains("in several parts"));
+    }
+  }
+
+  @Test
+  void timesKeepTheirFractionsAndAJobThatWasCancelledInTheQueueNeverRan() throws IOException {
+    String jobs = line(1, "0.5", "0.25", 1) + line(2, "1", "0", 5) + line(3, "2", "0", 1);
+
+    assertThat(read(HEADER + jobs).tasks())
+        .extracting(TraceTask::arrival, TraceTask::duration)
+        .containsExactly(tuple(500L, 250L), tuple(2_000L, 0L));
+  }
+
+  @Test
+  void theHeaderIsFollowedOrNamed() throws IOException {
+    Trace trace =
+        read(
+            "Title\n; MaxNodes: 8\n; MaxRecords: 9\n; MaxRuntime: 99\n; AllowOveruse: True\n"
+                + line(1, "0", "70", 1).replace("-1 -1\n", "7 10\n"));
+
+    assertThat(trace.tasks().getFirst().terms().limitSeconds()).isEqualTo(70);
+    assertThat(String.join(" ", trace.notes()))
+        .contains(
+            "follows from MaxNodes",
+            "9 records, but the file has 1",
+            "header fields: MaxRuntime.",
+            "not after their preceding job: 1",
+            "before the first job");
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.ordinal.demo.workload;
 
 import de.siegmar.fastcsv.reader.CsvRecord;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** One row of a {@link CsvTable}, with typed access to its fields. */
 public final class CsvRow {
@@ -74,6 +75,12 @@ public final class CsvRow {
   /** Whether the table has this column. */
   public boolean has(String column) {
     return layout.columns().containsKey(column);
+  }
+
+  /** Whether a field has a value although its column has no name. */
+  public boolean hasUntitledValue() {
+    return IntStream.range(0, header().size())
+        .anyMatch(at -> header().get(at).isEmpty() && !trimmed(fields.getField(at)).isEmpty());
   }
 
   /** The trimmed field, or the empty string if there is no such column. */
