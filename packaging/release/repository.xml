@@ -79,7 +79,10 @@
       <publish module="terminal" folder="base/terminal"/>
       <publish module="common" folder="base/common"/>
     </parallel>
-    <!-- Maven 4 refuses a file without a checksum. -->
+    <!-- Maven 4 refuses a file without a checksum, and Maven Central requires both. -->
+    <checksum algorithm="MD5" fileext=".md5">
+      <fileset dir="${out}/maven" includes="**/*.jar,**/*.pom"/>
+    </checksum>
     <checksum algorithm="SHA-1" fileext=".sha1">
       <fileset dir="${out}/maven" includes="**/*.jar,**/*.pom"/>
     </checksum>

@@ -120,6 +120,7 @@ def test_it_installs(way: str, tmp_path: Path) -> None:
         call(PROJECT / "packaging/scripts/wheel", tmp_path)
         source = str(next(tmp_path.glob("ordinal_client-*-py3-none-any.whl")))
         with ZipFile(source) as wheel:
+            assert not any(entry.flag_bits & 8 for entry in wheel.infolist()), "PyPI refuses data descriptors"
             *files, record = wheel.namelist()
             for name in files:
                 digest = urlsafe_b64encode(sha256(wheel.read(name)).digest()).decode().rstrip("=")

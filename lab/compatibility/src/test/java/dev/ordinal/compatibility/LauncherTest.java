@@ -29,7 +29,7 @@ class LauncherTest {
     Files.copy(Page.PROJECT.resolve("ordinal"), folder.resolve("ordinal"));
     shell("cp -R '%s' config; echo old >lib/library.jar".formatted(SCRIPTS));
     Program.script(folder.resolve("config/learn"), "echo \"$@\" >>renewals");
-    jdk("runtime", "25.0.1");
+    jdk("runtime", "25.0.3");
     shell("mkdir server.server; ORDINAL_LEARN=$PWD bash ordinal server");
     createCache("server");
   }
@@ -315,6 +315,24 @@ class LauncherTest {
     assertThat(shell(find + "901 java").strip()).isEqualTo(newer.toString());
     assertThat(shell("JAVA_HOME='%s' %s900 java".formatted(newer, find)).strip())
         .isEqualTo(newer.toString());
+  }
+
+  @Test
+  void theNewestUpdateIsChosenAndShippedAndOneThatCorruptsDataIsNot() throws Exception {
+    Path older = jdk(".jdks/a", "25.900.9");
+    Path newest = jdk(".jdks/b", "25.900.10.1");
+    Path faulty = jdk(".jdks/c", "25.0.2");
+    String find =
+        "JAVA25_HOME= HOME='%s' '%s' "
+            .formatted(folder, Page.PROJECT.resolve("packaging/scripts/find-jdk"));
+    String named = "JAVA_HOME='%s' " + find;
+
+    assertThat(shell(named.formatted(older) + "25 java").strip()).isEqualTo(older.toString());
+    assertThat(shell(named.formatted(faulty) + "25 java").strip()).isEqualTo(newest.toString());
+    assertThat(shell(named.formatted(older) + "--newest 25 java").strip())
+        .isEqualTo(newest.toString());
+    assertThat(shell("! " + find.replace("HOME= ", "HOME='" + faulty + "' ") + "25 java 2>&1"))
+        .contains("has Java 25.0.2", "25.0.3 or newer");
   }
 
   private String shell(String command) throws IOException, InterruptedException {

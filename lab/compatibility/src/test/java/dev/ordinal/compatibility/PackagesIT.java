@@ -166,7 +166,25 @@ class PackagesIT {
           .isNotEmpty()
           .allSatisfy(file ->
               assertThat(file)
-                  .hasDigest("SHA-1", Files.readString(Path.of(file + ".sha1")).strip()));
+                  .hasDigest("SHA-1", Files.readString(Path.of(file + ".sha1")).strip())
+                  .hasDigest("MD5", Files.readString(Path.of(file + ".md5")).strip()));
+    }
+  }
+
+  @Test
+  void everyArtifactHasTheMetadataAndTheJarsThatMavenCentralRequires() throws Exception {
+    try (Stream<Path> files = Files.walk(repository())) {
+      for (Path pom : files.filter(file -> file.toString().endsWith(".pom")).toList()) {
+        String text = Files.readString(pom);
+        assertThat(text)
+            .contains("<name>", "<description>")
+            .containsAnyOf("<licenses>", "<parent>");
+        if (!text.contains("<packaging>pom</packaging>")) {
+          for (String end : List.of(".jar", "-sources.jar", "-javadoc.jar")) {
+            assertThat(Path.of(pom.toString().replaceFirst("\\.pom$", end))).isNotEmptyFile();
+          }
+        }
+      }
     }
   }
 

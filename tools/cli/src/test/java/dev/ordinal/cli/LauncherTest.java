@@ -22,7 +22,7 @@ class LauncherTest {
   @BeforeEach
   void makeJava() throws IOException {
     Files.createDirectory(java.resolve("bin"));
-    Files.writeString(java.resolve("release"), "JAVA_VERSION=\"25\"\n");
+    Files.writeString(java.resolve("release"), "JAVA_VERSION=\"25.0.3\"\n");
     for (String program : new String[] {"java", "javac"}) {
       Path file = java.resolve("bin").resolve(program);
       Files.writeString(
