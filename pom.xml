@@ -11,6 +11,7 @@
   <licenses>
     <license>
       <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
     </license>
   </licenses>
 
@@ -919,8 +920,8 @@
                   <message>Ordinal needs Apache Maven 3.10 or newer, and this is ${maven.version}.</message>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>[25,)</version>
-                  <message>Maven runs on Java ${java.version}. Install a JDK 25, such as Eclipse Temurin 25, and set JAVA_HOME to its folder.</message>
+                  <version>[25.0.3,)</version>
+                  <message>Maven runs on Java ${java.version}, but Ordinal needs 25.0.3 or newer: earlier updates of Java 25 can corrupt data. Install the latest JDK 25, such as Eclipse Temurin 25, and set JAVA_HOME to its folder.</message>
                 </requireJavaVersion>
               </rules>
             </configuration>

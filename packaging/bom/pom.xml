@@ -9,6 +9,12 @@
   <packaging>pom</packaging>
   <name>Ordinal: versions</name>
   <description>The versions of Ordinal's libraries, for programs that use several</description>
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
+    </license>
+  </licenses>
 
   <dependencyManagement>
     <dependencies>
