@@ -103,7 +103,8 @@ func (c *Client) QueryOutcome(ctx context.Context, unknown *OutcomeUnknownError)
 	request := &pb.QueryOutcomeRequest{Session: &unknown.session, Sequence: &unknown.sequence}
 	reply := new(pb.QueryOutcomeReply)
 	still := *unknown
-	if still.cause = c.replicas.call(ctx, rpc{method: pb.Store_QueryOutcome_FullMethodName, request: request, reply: reply}); still.cause != nil {
+	call := rpc{method: pb.Store_QueryOutcome_FullMethodName, request: request, reply: reply, generation: unknown.generation}
+	if still.cause = c.replicas.call(ctx, call); still.cause != nil {
 		return Committed{}, &still
 	}
 	switch outcome := reply.GetOutcome().GetKind().(type) {

@@ -78,9 +78,9 @@ func (e *RefusedError) Is(target error) bool {
 // It matches [ErrOutcomeUnknown], and the error of a context that has ended the call. It never matches another kind of
 // this package, because those promise that the transaction has had no effect.
 type OutcomeUnknownError struct {
-	session, sequence uint64
-	groups            int
-	cause             error
+	session, sequence  uint64
+	generation, groups int
+	cause              error
 }
 
 func (e *OutcomeUnknownError) Error() string {

@@ -2,15 +2,21 @@ package ordinal
 
 import (
 	"cmp"
+	"errors"
 	"strings"
 	"time"
 
 	"google.golang.org/genproto/googleapis/rpc/errdetails"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/types/known/anypb"
 
 	pb "example.com/ordinal/internal/storepb"
 )
+
+// errStoreReplaced stands for the answer that a store would give about a session that it does not have.
+var errStoreReplaced = errors.New("the store was replaced")
 
 // A failure is what gRPC has reported about one attempt of a call.
 type failure struct {
@@ -28,10 +34,13 @@ func failureOf(err error) *failure {
 	if _, isOwn := err.(*Error); isOwn || err == ErrClosed {
 		return nil
 	}
+	if err == errStoreReplaced {
+		return &failure{code: codes.FailedPrecondition, text: err.Error(), reason: "SESSION_UNKNOWN"}
+	}
 	reported := status.Convert(err)
 	f := &failure{code: reported.Code(), text: cmp.Or(reported.Message(), reported.Code().String())}
-	for _, detail := range reported.Details() {
-		switch detail := detail.(type) {
+	for _, detail := range reported.Proto().GetDetails() {
+		switch detail := decodeDetail(detail).(type) {
 		case *errdetails.ErrorInfo:
 			if detail.GetDomain() == "ordinal.dev" {
 				f.reason = detail.GetReason()
@@ -49,6 +58,18 @@ func failureOf(err error) *failure {
 		}
 	}
 	return f
+}
+
+// decodeDetail returns nil for a detail that it does not know. The global registry lacks the store's types, or has those
+// that the program has generated.
+func decodeDetail(detail *anypb.Any) proto.Message {
+	known := []proto.Message{new(errdetails.ErrorInfo), new(errdetails.RetryInfo), new(pb.NotLeader), new(pb.Lag), new(pb.Conflict), new(pb.Violation)}
+	for _, message := range known {
+		if detail.MessageIs(message) && detail.UnmarshalTo(message) == nil {
+			return message
+		}
+	}
+	return nil
 }
 
 // isTransient reports whether the same request may succeed later, or at another replica.
@@ -82,7 +103,7 @@ func (f *failure) mayHaveEffect() bool {
 	switch f.reason {
 	case "BAD_CERTIFICATE", "BAD_TOKEN", "DENIED", "EMPTY_KEY", "EXPIRED", "HISTORY_REPLACED", "LEASES_FULL",
 		"LIMIT_EXCEEDED", "MALFORMED", "NOT_CONFIRMED", "NOT_LEADER", "NO_IDENTITY", "OLDER_NODES", "OVERLOADED",
-		"RANGE_INVERTED", "REPLICA_BEHIND", "SHARE_EXHAUSTED", "STORE_FULL":
+		"RANGE_INVERTED", "REPLICA_BEHIND", "SHARE_EXHAUSTED", "STORE_FULL", "WRONG_STORE":
 		return false
 	}
 	return !f.isRefusal() && !f.endsSession()

@@ -24,6 +24,7 @@ type replicas struct {
 	config
 	life  *lifetime
 	conns *connections
+	store *identity
 
 	mu         sync.Mutex
 	route      route
@@ -37,10 +38,13 @@ type rpc struct {
 	method         string
 	request, reply proto.Message
 	failed         func(*failure) // If it is set, it sees each attempt that has failed.
+	// A request with a session gives the generation of its store, whose successor may reuse the session's ID.
+	generation int
 }
 
 func newReplicas(config config, life *lifetime) *replicas {
-	return &replicas{config: config, life: life, conns: newConnections(config.tls), route: newRoute(config.addresses)}
+	store := newIdentity(config.addresses, func(text string) { config.log.Warn("ordinal: " + text) })
+	return &replicas{config: config, life: life, conns: newConnections(config.tls), store: store, route: newRoute(config.addresses)}
 }
 
 func (r *replicas) close() { r.conns.close() }
@@ -51,6 +55,12 @@ func (r *replicas) current() string {
 	return r.route.current
 }
 
+func (r *replicas) knownCount() int {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return len(r.route.known)
+}
+
 func (r *replicas) announcedHistory() string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -58,9 +68,12 @@ func (r *replicas) announcedHistory() string {
 }
 
 // begin returns the headers and the connection for a request. The caller must release the connection.
-func (r *replicas) begin(ctx context.Context, address, history string) (context.Context, *connection, error) {
+func (r *replicas) begin(ctx context.Context, store storeHeader, history string) (context.Context, *connection, error) {
 	// The caller's own metadata is meant for another service.
-	headers := metadata.MD{}
+	address, headers := store.address, metadata.MD{}
+	if store.meant.cluster != "" {
+		headers.Set(storeHeaderName, store.meant.cluster)
+	}
 	if history != "" {
 		headers.Set(historyHeader, history)
 	}
@@ -84,14 +97,20 @@ func (r *replicas) begin(ctx context.Context, address, history string) (context.
 func (r *replicas) attempt(ctx context.Context, address string, limit time.Duration, call rpc) error {
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
-	sent := r.announcedHistory()
-	ctx, conn, err := r.begin(ctx, address, sent)
+	store, sent := r.store.header(address), r.announcedHistory()
+	if call.generation != 0 && call.generation != store.meant.generation {
+		return errStoreReplaced
+	}
+	ctx, conn, err := r.begin(ctx, store, sent)
 	if err != nil {
 		return err
 	}
 	defer r.conns.release(conn)
-	var headers metadata.MD
-	if err := conn.Invoke(ctx, call.method, call.request, call.reply, grpc.Header(&headers)); err != nil {
+	var headers, trailers metadata.MD
+	if err := conn.Invoke(ctx, call.method, call.request, call.reply, grpc.Header(&headers), grpc.Trailer(&trailers)); err != nil {
+		return store.checkError(err, trailers)
+	}
+	if err := store.check(headers); err != nil {
 		return err
 	}
 	if announced := headers.Get(historyHeader); len(announced) > 0 {
@@ -120,7 +139,9 @@ func (r *replicas) learnMembers(ctx context.Context, address string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if err == nil {
-		r.route.learn(mapped(status.GetMembers(), (*pb.Member).GetAddress))
+		members := mapped(status.GetMembers(), (*pb.Member).GetAddress)
+		r.route.learn(members)
+		r.store.listed(members)
 		r.conns.retire(func(conn *connection) bool { return !r.route.includes(conn.address) })
 	} else if failed := failureOf(err); failed != nil && failed.isTransient() {
 		r.membersDue = time.Time{} // Without the members, the client could not leave its only seed.
@@ -154,5 +175,6 @@ func (r *replicas) unavailable(last *failure, cause error) error {
 	if last != nil {
 		err.Reason, err.Message = last.reason, err.Message+": "+last.text+last.advice(r.tls != nil)
 	}
+	err.Message = r.store.explained(err.Message)
 	return err
 }

@@ -13,6 +13,7 @@ func (r *replicas) call(ctx context.Context, call rpc) error {
 	defer cancel()
 	limit, pauses := r.firstAttempt, backoff{10 * time.Millisecond, 500 * time.Millisecond}
 	var last *failure
+	var astray detours
 	for r.life.interruption(ctx) == nil {
 		address, began := r.current(), time.Now()
 		err := r.attempt(ctx, address, limit, call)
@@ -32,6 +33,9 @@ func (r *replicas) call(ctx context.Context, call rpc) error {
 		}
 		if err := r.recover(address, failed, last); err != nil {
 			return err
+		}
+		if astray.areEndless(address, failed, r.knownCount(), time.Now()) {
+			return &Error{Reason: failed.reason, Message: "the leader cannot be reached: " + failed.text, kind: ErrUnavailable}
 		}
 		if last == nil || ctx.Err() == nil { // An attempt that the deadline has cut short would hide the cause.
 			last = failed

@@ -13,10 +13,11 @@ const (
 
 // A session numbers transactions, so that the store applies each at most once.
 type session struct {
-	id      uint64
-	usedAt  time.Time
-	last    uint64
-	pending []uint64 // It is ascending.
+	id         uint64
+	generation int // It is that of the session's store.
+	usedAt     time.Time
+	last       uint64
+	pending    []uint64 // It is ascending.
 	// A session with a doubt takes no more transactions. So the store keeps the outcome until the session expires.
 	hasDoubt bool
 	hasEnded bool

@@ -44,7 +44,7 @@ func (s *sessions) commit(ctx context.Context, txn *pb.Transaction, groups int) 
 		var tried attempts
 		reply := new(pb.CommitReply)
 		call := rpc{method: pb.Store_Commit_FullMethodName, request: &pb.CommitRequest{Transaction: txn}, reply: reply}
-		call.failed = tried.failed
+		call.failed, call.generation = tried.failed, session.generation
 		if err = s.replicas.call(ctx, call); err == nil {
 			tried = attempts{decided: true}
 		}
@@ -54,7 +54,7 @@ func (s *sessions) commit(ctx context.Context, txn *pb.Transaction, groups int) 
 			s.commitHistory.Store(reply.GetHistory())
 			return decodeCommitted(reply.GetCommitted(), groups), nil
 		case tried.inDoubt:
-			return Committed{}, &OutcomeUnknownError{session.id, txn.GetSequence(), groups, err}
+			return Committed{}, &OutcomeUnknownError{session.id, txn.GetSequence(), session.generation, groups, err}
 		case !tried.sessionEnded:
 			return Committed{}, err
 		}
@@ -101,7 +101,7 @@ func (s *sessions) open(ctx context.Context) error {
 	s.isOpening = false
 	s.changed.notify()
 	if err == nil {
-		s.current = &session{id: reply.GetSession(), usedAt: time.Now()}
+		s.current = &session{id: reply.GetSession(), generation: s.replicas.store.current().generation, usedAt: time.Now()}
 	}
 	return err
 }
@@ -116,10 +116,11 @@ func (s *sessions) settle(session *session, sequence uint64, tried attempts) {
 // close closes the session, unless somebody may still ask for one of its outcomes. After an error, the session expires.
 func (s *sessions) close() {
 	s.mu.Lock()
-	id, isIdle := s.current.id, s.current.isUsable(time.Now()) && len(s.current.pending) == 0
+	id, generation, isIdle := s.current.id, s.current.generation, s.current.isUsable(time.Now()) && len(s.current.pending) == 0
 	s.mu.Unlock()
 	if isIdle {
 		call := rpc{method: pb.Store_CloseSession_FullMethodName, request: &pb.CloseSessionRequest{Session: &id}, reply: new(pb.CloseSessionReply)}
+		call.generation = generation
 		_ = s.replicas.attempt(context.Background(), s.replicas.current(), closeSessionLimit, call)
 	}
 }

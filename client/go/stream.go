@@ -33,7 +33,8 @@ type stream struct {
 }
 
 func (r *replicas) subscribe(ctx context.Context, address string, request *pb.SubscribeRequest, limit time.Duration) (*stream, error) {
-	headed, conn, err := r.begin(ctx, address, r.announcedHistory())
+	store := r.store.header(address)
+	headed, conn, err := r.begin(ctx, store, r.announcedHistory())
 	if err != nil {
 		return nil, err
 	}
@@ -42,21 +43,29 @@ func (r *replicas) subscribe(ctx context.Context, address string, request *pb.Su
 	err = r.life.spawn(func() {
 		defer close(s.replies)
 		defer r.conns.release(conn)
-		s.err = s.receive(request)
+		s.err = s.receive(request, store)
 	})
 	return s, err
 }
 
-func (s *stream) receive(request *pb.SubscribeRequest) error {
+func (s *stream) receive(request *pb.SubscribeRequest, store storeHeader) error {
 	call, err := pb.NewStoreClient(s.conn).Subscribe(s.ctx, request)
-	for err == nil {
-		var reply *pb.SubscribeReply
+	if err != nil {
+		return store.checkError(err, nil)
+	}
+	reply, err := call.Recv()
+	if err != nil {
+		return store.checkError(err, call.Trailer())
+	}
+	headers, _ := call.Header() // They have come before the reply.
+	for err = store.check(headers); err == nil; {
+		select {
+		case s.replies <- reply:
+		case <-s.ctx.Done():
+			return s.ctx.Err()
+		}
 		if reply, err = call.Recv(); err == nil {
-			select {
-			case s.replies <- reply:
-			case <-s.ctx.Done():
-				return s.ctx.Err()
-			}
+			err = store.checkGeneration()
 		}
 	}
 	return err

@@ -36,10 +36,24 @@ export class Client {
   /** A stub for each address: channels connect by themselves, and again when they are lost. */
   at(address) {
     if (!this.stubs.has(address)) {
-      const make = service => new service(address, grpc.credentials.createInsecure(), CHANNEL);
+      const options = {...CHANNEL, interceptors: [(call, next) => new grpc.InterceptingCall(next(call), this.naming(address))]};
+      const make = service => new service(address, grpc.credentials.createInsecure(), options);
       this.stubs.set(address, {store: make(this.api.Store), lease: make(this.api.Lease)});
     }
     return this.stubs.get(address);
+  }
+
+  /** Learns the store from a given address, and names it in each call. The replicas of other stores then refuse. */
+  naming(address) {
+    const onReceiveMetadata = (headers, next) => {
+      if (this.addresses.includes(address)) this.store ??= headers.get('ordinal-store')[0];
+      next(headers);
+    };
+    const start = (headers, listener, next) => {
+      if (this.store) headers.set('ordinal-store', this.store);
+      next(headers, {onReceiveMetadata});
+    };
+    return {start};
   }
 
   /** Any replica knows who leads. */

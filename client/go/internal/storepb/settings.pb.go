@@ -268,7 +268,9 @@ func file_ordinal_store_v1_settings_proto_init() {
 	file_ordinal_store_v1_settings_proto_msgTypes[1].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
+		TypeRegistry: privateTypes,
 		File: protoimpl.DescBuilder{
+			FileRegistry:  privateFiles,
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_ordinal_store_v1_settings_proto_rawDesc), len(file_ordinal_store_v1_settings_proto_rawDesc)),
 			NumEnums:      0,

@@ -1,5 +1,7 @@
 """The client of the store. `Client` and `AsyncClient` are the entry points."""
 
+from pkgutil import extend_path
+
 from ._aio.client import AsyncClient
 from ._aio.handles import AsyncLease, AsyncMirror, AsyncPlacer, AsyncPoolWatch, AsyncSubscription
 from ._aio.views import AsyncTransaction, AsyncView
@@ -18,6 +20,9 @@ from ._transaction import Transaction, Writes
 from ._values import Committed, Counter, Data, Range, Record, Refusal, Row, UnmetDemand
 from ._view import View
 from ._waiting import wait_any
+
+# A program may generate its own code from the .proto files, whose packages are below this one.
+__path__ = extend_path(__path__, __name__)
 
 __all__ = [
     "Allocation",

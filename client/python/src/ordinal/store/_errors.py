@@ -1,6 +1,7 @@
 """The errors of the client, and the meaning of gRPC's."""
 
 from collections.abc import Sequence
+from contextlib import AbstractContextManager, nullcontext, suppress
 from typing import Any
 
 from ._values import Refusal, read_refusal, text_of
@@ -35,6 +36,7 @@ class OutcomeUnknownError(StoreError):
 
     _session = 0
     _sequence = 0
+    _generation: int | None = None
     _choices = 0
 
 
@@ -45,6 +47,11 @@ class RefusedError(StoreError):
         super().__init__(message, reason)
         self.refusals = refusals
         self.order = order
+
+
+def keeping_interruption(error: BaseException | None) -> AbstractContextManager[None]:
+    """For a cleanup after `error`. Its failure must not replace Ctrl-C or a cancellation: the caller might retry."""
+    return nullcontext() if error is None or isinstance(error, Exception) else suppress(StoreError)
 
 
 def error_of(outcome: Message) -> StoreError:
@@ -106,6 +113,7 @@ WITHOUT_EFFECT = {
     "SHARE_EXHAUSTED",
     "STORE_FULL",
     "VIOLATION",
+    "WRONG_STORE",
 }
 
 

@@ -6,7 +6,7 @@ import time
 from contextlib import AbstractContextManager, suppress
 from typing import cast
 
-from ._errors import StoreError, UnavailableError
+from ._errors import StoreError, UnavailableError, keeping_interruption
 from ._forks import is_inherited, refuse_inherited
 from ._replicas import Replicas
 from ._runtime import finish
@@ -99,5 +99,6 @@ class Lease(BaseLease, AbstractContextManager["Lease"]):
         """Revokes the lease: the store deletes its keys and releases its claims. After an error, it expires."""
         finish(self._revoke())
 
-    def __exit__(self, *_: object) -> None:
-        self.close()
+    def __exit__(self, _: object, error: BaseException | None, __: object) -> None:
+        with keeping_interruption(error):
+            self.close()

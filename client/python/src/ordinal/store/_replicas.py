@@ -10,8 +10,10 @@ import grpc
 from .._backoff import pauses
 from ._errors import DeniedError, Failure, StoreError, UnavailableError
 from ._forks import note_closed, note_connected, refuse_inherited
+from ._identity import Detours, StoreIdentity
 from ._runtime import Headers, Runtime, Stream
 from ._security import Tls, credentials, is_loopback
+from ._store_header import CheckedStream, StoreHeader
 from ._wire import Message, message
 
 FIRST_ATTEMPT_SECONDS = 3.0
@@ -48,6 +50,7 @@ class Replicas:
         self.timeout = timeout
         self.closed = runtime.flag()
         self.current = seeds[0]
+        self.store = StoreIdentity(seeds)
         # The history to which the order ID of the client's last commit belongs; 0: none yet.
         self.commit_history = 0
         self._seeds = list(seeds)
@@ -69,17 +72,25 @@ class Replicas:
             note_connected(self)
 
     async def call(
-        self, method: str, request: Message, deadline: float | None = None, failures: list[Failure] | None = None
+        self,
+        method: str,
+        request: Message,
+        deadline: float | None = None,
+        failures: list[Failure] | None = None,
+        generation: int | None = None,
     ) -> Message:
-        """Repeats a call until it succeeds, fails for good, or the deadline passes. It appends to `failures`."""
+        """Repeats a call until it succeeds, fails for good, or the deadline passes. It appends to `failures`.
+
+        A request with a session gives the `generation` of its store, whose successor may reuse the session's ID.
+        """
         self.begin_use()
         deadline = deadline or time.monotonic() + self.timeout
         failures = [] if failures is None else failures
-        limit, backoff = FIRST_ATTEMPT_SECONDS, pauses(0.01, 0.5)
+        limit, backoff, detours = FIRST_ATTEMPT_SECONDS, pauses(0.01, 0.5), Detours()
         while True:
             address, began = self.current, time.monotonic()
             try:
-                reply = await self._attempt(address, method, request, min(limit, deadline - time.monotonic()))
+                reply = await self._attempt(address, method, request, min(limit, deadline - began), generation)
             except grpc.RpcError as error:
                 failure = Failure(error)
             else:
@@ -87,6 +98,9 @@ class Replicas:
                 return reply
             failures.append(failure)
             self.recover(address, failure, failures[-2] if len(failures) > 1 else None)
+            detours.redirected(failure.leader)
+            if failure.reason == "WRONG_STORE" and detours.are_endless(address, len(self._known), time.monotonic()):
+                raise UnavailableError(f"the leader cannot be reached: {failure.text}", failure.reason)
             # A replica that lags gives up after half of the attempt's time.
             limit = max(limit, (4 if failure.reason == "REPLICA_BEHIND" else 2) * (time.monotonic() - began))
             pause = max(next(backoff), 0 if failure.leader else failure.pause_seconds)
@@ -98,9 +112,10 @@ class Replicas:
         """Opens a stream of replies."""
         self.begin_use()
         await self._learn_members(address, FIRST_ATTEMPT_SECONDS)
-        headers = self._headers(self._history)
+        store = StoreHeader(self.store, address)
+        headers = self._headers(store, self._history)
         with self._lock:
-            return self.runtime.stream(self._channel(address), method, request, headers)
+            return CheckedStream(self.runtime.stream(self._channel(address), method, request, headers), store)
 
     async def serves(self, address: str, seconds: float) -> bool:
         """Whether a replica has a leader and applies its commits. A denial says nothing against it."""
@@ -142,7 +157,7 @@ class Replicas:
     def unavailable(self, cause: str, reason: str = "") -> UnavailableError:
         tls = "with" if self._tls else "without"
         text = f"the store at {','.join(self._known)}, {tls} TLS, has not served the request in time: {cause}"
-        return UnavailableError(text, reason)
+        return UnavailableError(self.store.explained(text), reason)
 
     async def close(self) -> None:
         with self._lock:
@@ -161,9 +176,13 @@ class Replicas:
         self._turn += self._known[self._turn % len(self._known)] == failed
         return self._known[self._turn % len(self._known)]
 
-    async def _attempt(self, address: str, method: str, request: Message, seconds: float) -> Message:
-        sent = self._history
-        headers = self._headers(sent)
+    async def _attempt(
+        self, address: str, method: str, request: Message, seconds: float, generation: int | None = None
+    ) -> Message:
+        store, sent = StoreHeader(self.store, address), self._history
+        if generation not in (None, store.generation):
+            raise StoreError("the store was replaced", "SESSION_UNKNOWN")
+        headers = self._headers(store, sent)
         with self._lock:
             channel = self._channel(address)
         try:
@@ -171,6 +190,10 @@ class Replicas:
         except ValueError:
             self._require_open()
             raise
+        except grpc.RpcError as error:
+            store.check_error(error)
+            raise
+        store.check(announced)
         # The replica has compared its history only with the one that was sent.
         with self._lock:
             if self._history == sent:
@@ -189,13 +212,15 @@ class Replicas:
             return
         except StoreError:
             return
+        members = [each.address for each in status.members if each.address]
+        self.store.listed(members)
         with self._lock:
-            self._known = list(dict.fromkeys(self._seeds + [each.address for each in status.members if each.address]))
+            self._known = list(dict.fromkeys(self._seeds + members))
             for former in self._channels.keys() - {*self._known, self.current}:
                 self._abandon(former)
 
-    def _headers(self, history: str) -> Headers:
-        headers = [(_HISTORY_HEADER, history)] if history else []
+    def _headers(self, store: StoreHeader, history: str) -> Headers:
+        headers = [*store.headers(), (_HISTORY_HEADER, history)] if history else store.headers()
         return [*headers, ("authorization", f"Bearer {self._token()}")] if self._token else headers
 
     def _require_open(self) -> None:

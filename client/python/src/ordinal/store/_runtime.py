@@ -38,6 +38,11 @@ class Stream(Protocol):
     def cancel(self) -> None: ...
 
 
+class StreamWithHeaders(Stream, Protocol):
+    async def headers(self) -> Headers:
+        """Returns the headers of the replies, once `read` has returned."""
+
+
 class Runtime(ABC):
     @abstractmethod
     def flag(self) -> Flag: ...
@@ -66,7 +71,7 @@ class Runtime(ABC):
     ) -> tuple[Message, Headers]: ...
 
     @abstractmethod
-    def stream(self, channel: Any, method: str, request: Message, headers: Headers) -> Stream: ...
+    def stream(self, channel: Any, method: str, request: Message, headers: Headers) -> StreamWithHeaders: ...
 
     @abstractmethod
     async def close(self, channels: Iterable[Any]) -> None: ...
@@ -133,6 +138,9 @@ class _BlockingStream:
     async def read(self) -> Message | None:
         return next(self._call, None)
 
+    async def headers(self) -> Headers:
+        return self._call.initial_metadata() or ()
+
     def cancel(self) -> None:
         self._call.cancel()
 
@@ -164,7 +172,7 @@ class Threads(Runtime):
         reply, done = stub(channel.unary_unary, method).with_call(request, timeout=seconds, metadata=headers)
         return reply, done.initial_metadata() or ()
 
-    def stream(self, channel: Any, method: str, request: Message, headers: Headers) -> Stream:
+    def stream(self, channel: Any, method: str, request: Message, headers: Headers) -> StreamWithHeaders:
         return _BlockingStream(stub(channel.unary_stream, method)(request, metadata=headers))
 
     async def close(self, channels: Iterable[Any]) -> None:

@@ -24,6 +24,7 @@ def random_id() -> int:
 @dataclass
 class _Session:
     id: int
+    generation: int
     used_at: float
     next: int = 1
     pending: set[int] = field(default_factory=set)
@@ -59,7 +60,7 @@ class Sessions:
             await self._number(session, request.transaction, deadline)
             failures: list[Failure] = []
             try:
-                reply = await self._replicas.call("Store/Commit", request, deadline, failures)
+                reply = await self._replicas.call("Store/Commit", request, deadline, failures, session.generation)
                 session.used_at = time.monotonic()
                 self._replicas.commit_history = reply.history
                 return reply.committed
@@ -83,7 +84,7 @@ class Sessions:
             raise ValueError(f"{unknown!r} names no transaction; give the error that the commit has raised")
         request = message("QueryOutcomeRequest", session=unknown._session, sequence=unknown._sequence)
         try:
-            reply = await self._replicas.call("Store/QueryOutcome", request)
+            reply = await self._replicas.call("Store/QueryOutcome", request, generation=unknown._generation)
         except StoreError as error:
             raise unknown from error  # Any other error would say that the transaction had no effect.
         if not reply.HasField("outcome"):
@@ -96,13 +97,14 @@ class Sessions:
         if (session := self._session) and not session.in_doubt:
             request = message("CloseSessionRequest", session=session.id)
             with suppress(StoreError):  # The session then expires.
-                await self._replicas.call("Store/CloseSession", request, time.monotonic() + CLOSE_SECONDS)
+                deadline = time.monotonic() + CLOSE_SECONDS
+                await self._replicas.call("Store/CloseSession", request, deadline, generation=session.generation)
 
     def _doubt(self, session: _Session, sequence: int, cause: StoreError) -> OutcomeUnknownError:
         with self._lock:
             session.in_doubt.add(sequence)
         error = OutcomeUnknownError(f"the transaction may have committed: {cause}", cause.reason)
-        error._session, error._sequence = session.id, sequence
+        error._session, error._sequence, error._generation = session.id, sequence, session.generation
         return error
 
     async def _open(self, deadline: float) -> _Session:
@@ -114,9 +116,8 @@ class Sessions:
                 request = message(
                     "OpenSessionRequest", session={"ttl_millis": ttl, "name": self._name, "nonce": random_id()}
                 )
-                self._session = _Session(
-                    (await self._replicas.call("Store/OpenSession", request, deadline)).session, now
-                )
+                reply = await self._replicas.call("Store/OpenSession", request, deadline)
+                self._session = _Session(reply.session, self._replicas.store.generation, now)
             return self._session
 
     async def _number(self, session: _Session, transaction: Message, deadline: float) -> None:

@@ -6,6 +6,7 @@ from collections.abc import AsyncIterator, Generator
 from contextlib import AbstractAsyncContextManager
 from typing import Any, Generic, Self, TypeVar, cast
 
+from .._errors import keeping_interruption
 from .._follower import BaseFollower
 from .._lease import BaseLease
 from .._placing.rounds import Rounds
@@ -26,8 +27,9 @@ class Closing(AbstractAsyncContextManager[Any]):
     async def __aenter__(self) -> Self:
         return self
 
-    async def __aexit__(self, *_: object) -> None:
-        await self.close()
+    async def __aexit__(self, _: object, error: BaseException | None, __: object) -> None:
+        with keeping_interruption(error):
+            await self.close()
 
 
 C = TypeVar("C", bound=Closing)
@@ -46,8 +48,8 @@ class Opening(Generic[C]):
         self._opened = await self._opening
         return self._opened
 
-    async def __aexit__(self, *_: object) -> None:
-        await self._opened.close()
+    async def __aexit__(self, kind: object, error: BaseException | None, traceback: object) -> None:
+        await self._opened.__aexit__(kind, error, traceback)
 
 
 class AsyncLease(BaseLease, Closing):

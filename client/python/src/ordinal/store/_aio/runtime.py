@@ -1,30 +1,48 @@
 """Runs the client's coroutines on asyncio and grpc.aio."""
 
 import asyncio
-from collections.abc import Awaitable, Iterable
-from contextlib import AbstractAsyncContextManager, suppress
+from collections.abc import Iterable
+from contextlib import AbstractAsyncContextManager
 from typing import Any, TypeVar
 
 import grpc
 
-from .._runtime import Flag, Headers, Options, Runtime, Stream, Work
+from .._runtime import Flag, Headers, Options, Runtime, StreamWithHeaders, Work
 from .._wire import Message, stub
 
 T = TypeVar("T")
 
 
-async def _answer(call: Awaitable[T]) -> T:
-    """grpc.aio reports a cancelled call as if the task that awaits it had been cancelled. This tells the two apart."""
-    task = asyncio.current_task()
-    assert task
-    earlier = task.cancelling()
+def _cancelled() -> Any:
+    empty = grpc.aio.Metadata()
+    return grpc.aio.AioRpcError(grpc.StatusCode.CANCELLED, empty, empty, "the call was cancelled")
+
+
+async def _answer(call: Any, waiting: Work[T]) -> T:
+    """Awaits a reply in a task of its own, so that a cancellation of the calling task always reaches its caller.
+
+    grpc.aio reports a cancelled call as if the task that awaits it had been cancelled, and it may replace the task's
+    cancellation with the call's error.
+    """
+    task = asyncio.create_task(waiting)
     try:
-        return await call
+        await asyncio.wait([task])
     except asyncio.CancelledError:
-        if task.cancelling() > earlier:
-            raise
-        empty = grpc.aio.Metadata()
-        raise grpc.aio.AioRpcError(grpc.StatusCode.CANCELLED, empty, empty, "the call was cancelled") from None
+        call.cancel()
+        task.cancel()
+        task.add_done_callback(lambda done: done.cancelled() or done.exception())
+        raise
+    if task.cancelled():
+        raise _cancelled()
+    return task.result()
+
+
+async def _reply(call: Any) -> tuple[Message, Headers]:
+    return await call, await _headers(call)
+
+
+async def _headers(call: Any) -> Headers:
+    return tuple(await call.initial_metadata() or ())
 
 
 class _Stream:
@@ -32,8 +50,11 @@ class _Stream:
         self._call = call
 
     async def read(self) -> Message | None:
-        reply = await _answer(self._call.read())
+        reply = await _answer(self._call, self._call.read())
         return None if reply is grpc.aio.EOF else reply
+
+    async def headers(self) -> Headers:
+        return await _answer(self._call, _headers(self._call))
 
     def cancel(self) -> None:
         self._call.cancel()
@@ -50,9 +71,12 @@ class Tasks(Runtime):
         return asyncio.Event()
 
     async def wait(self, flag: asyncio.Event, seconds: float | None) -> bool:
-        with suppress(TimeoutError):
-            async with asyncio.timeout(seconds):
-                await flag.wait()
+        # asyncio.timeout can mistake a cancellation that was requested before it began for its own.
+        waiting = asyncio.create_task(flag.wait())
+        try:
+            await asyncio.wait([waiting], timeout=seconds)
+        finally:
+            waiting.cancel()
         return flag.is_set()
 
     def mutex(self) -> AbstractAsyncContextManager[None]:
@@ -79,11 +103,15 @@ class Tasks(Runtime):
     async def call(
         self, channel: Any, method: str, request: Message, seconds: float, headers: Headers
     ) -> tuple[Message, Headers]:
+        if (task := asyncio.current_task()) and task.cancelling():
+            await asyncio.sleep(0)  # A cancellation that is pending ends the task before the request is sent.
+            if channel not in self._calls:
+                raise _cancelled()
         call = stub(channel.unary_unary, method)(request, timeout=seconds, metadata=tuple(headers))
         self._track(channel, call)
-        return await _answer(call), tuple(await call.initial_metadata() or ())
+        return await _answer(call, _reply(call))
 
-    def stream(self, channel: Any, method: str, request: Message, headers: Headers) -> Stream:
+    def stream(self, channel: Any, method: str, request: Message, headers: Headers) -> StreamWithHeaders:
         call = stub(channel.unary_stream, method)(request, metadata=tuple(headers))
         self._track(channel, call)
         return _Stream(call)

@@ -137,6 +137,7 @@ final class Calls {
     private final long deadlineNanos = loop.nanoTime() + timeout.toNanos();
     private final Backoff backoff = RetryPolicy.backoff(loop.host());
     private final AdaptiveTimeout patience = replicas.adaptive(replicas::readAttemptTimeout);
+    private final Detours detours = new Detours();
     private long askedNanos;
     private boolean failedBefore;
     private @Nullable Failure lastFailure;
@@ -179,7 +180,7 @@ final class Calls {
       Consumer<RpcStatus> onStatus =
           status -> {
             replicas.leaderCheck().forget(leave);
-            orEnd(future, () -> onFailure(address, status.failure(address)));
+            orEnd(future, () -> onFailure(address, status));
           };
       ClientCalls.asyncUnaryCall(
           call,
@@ -197,7 +198,19 @@ final class Calls {
       return Duration.ofNanos(Math.min(left, wanted));
     }
 
-    private void onFailure(String address, Failure failure) {
+    private void onFailure(String address, RpcStatus status) {
+      Failure failure = status.failure(address);
+      detours.redirected(failure.leader());
+      if (status.isWrongStore()
+          && detours.areEndless(address, replicas.knownCount(), loop.nanoTime())) {
+        askAnother(address);
+        future.completeExceptionally(Detours.failure(failure.cause()));
+      } else {
+        retry(address, failure);
+      }
+    }
+
+    private void retry(String address, Failure failure) {
       failedBefore = true;
       // A replica that lags gives up after half of the attempt's time.
       int share = failure.remedy() == Failure.Remedy.ASK_WHO_IS_AHEAD ? 2 : 1;
@@ -222,10 +235,15 @@ final class Calls {
       Duration pause = backoff.next();
       pause = pause.compareTo(wish) < 0 ? wish : pause;
       if (loop.nanoTime() + pause.toNanos() - deadlineNanos >= 0) {
-        future.completeExceptionally(cause);
+        future.completeExceptionally(explained(cause));
       } else {
         loop.after(pause, this::attempt);
       }
+    }
+
+    private OrdinalException explained(OrdinalException cause) {
+      String text = replicas.store().explained(String.valueOf(cause.getMessage()));
+      return text.equals(cause.getMessage()) ? cause : new OrdinalException(cause.kind(), text);
     }
 
     /** Prefers the previous failure if the last attempt merely ran into the call's deadline. */

@@ -13,6 +13,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The known replicas, their channels and the presumed leader. Confined to the event loop.
@@ -21,6 +23,7 @@ import java.util.stream.Stream;
  * future without a thread switch.
  */
 final class Replicas {
+  private static final Logger LOG = LoggerFactory.getLogger(Replicas.class);
 
   private static final int KNOWN_MAX = 64;
 
@@ -41,6 +44,7 @@ final class Replicas {
   private final Set<String> given;
   private final List<String> known;
   private final Map<String, ManagedChannel> channels = new LinkedHashMap<>();
+  private final StoreIdentity store;
   private final LatestHistory history = new LatestHistory();
   private final LastOutcome lastOutcome = new LastOutcome();
 
@@ -68,6 +72,7 @@ final class Replicas {
     this.settings = settings;
     this.given = Set.copyOf(settings.addresses());
     this.known = new ArrayList<>(settings.addresses());
+    this.store = new StoreIdentity(known, LOG::warn);
     this.leader = known.get(0);
     this.reader = known.get(readerIndex % known.size());
     this.shown = ownCertificates();
@@ -125,6 +130,15 @@ final class Replicas {
     return leaderCheck;
   }
 
+  /** Any thread may call it. */
+  StoreIdentity store() {
+    return store;
+  }
+
+  int knownCount() {
+    return known.size();
+  }
+
   boolean knowsSeveral() {
     return known.size() > 1;
   }
@@ -153,6 +167,7 @@ final class Replicas {
   private void add(String address) {
     if (!known.contains(address) && known.size() < KNOWN_MAX) {
       known.add(address);
+      store.knows(known);
     }
   }
 
@@ -172,6 +187,8 @@ final class Replicas {
             && !address.equals(leader)
             && !address.equals(reader));
     reachable.forEach(this::add);
+    store.knows(known);
+    store.listed(reachable);
     guess %= known.size();
     retire(address -> !known.contains(address));
   }
@@ -269,10 +286,12 @@ final class Replicas {
     TlsCredentials tls = settings.wire().tls();
     TokenFile token = settings.wire().token();
     boolean isPrivate = token == null || tls != null || Address.isLoopback(host);
+    // It is the first, so the others see no headers of another store.
+    ClientInterceptor identity = new StoreHeader(store, address);
     List<ClientInterceptor> headers =
         token == null
-            ? List.of(history)
-            : List.of(history, isPrivate ? token : TokenFile.withheldFrom(address));
+            ? List.of(identity, history)
+            : List.of(identity, history, isPrivate ? token : TokenFile.withheldFrom(address));
     return loop.transport().open(host, port, tls, headers);
   }
 

@@ -69,10 +69,14 @@ final class RetryPolicy {
       return new Decision(action, true, null, 0, lost.reason());
     }
     if (answer instanceof CommitAnswer.SessionLost lost) {
-      Action restart = mayHaveHappened ? Action.GIVE_UP : Action.RESEND_IN_NEW_SESSION;
-      return new Decision(restart, false, null, 0, lost.reason());
+      return new Decision(withoutSession(mayHaveHappened), false, null, 0, lost.reason());
     }
     throw new IllegalArgumentException("an outcome is not retried: " + answer);
+  }
+
+  /** What happens to a transaction whose session is lost. */
+  static Action withoutSession(boolean mayHaveHappened) {
+    return mayHaveHappened ? Action.GIVE_UP : Action.RESEND_IN_NEW_SESSION;
   }
 
   /** Returns a new backoff with the bounds that all retries of the client share. */

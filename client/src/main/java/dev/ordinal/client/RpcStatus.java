@@ -78,6 +78,11 @@ final class RpcStatus {
     return status.getCode() == Status.Code.PERMISSION_DENIED;
   }
 
+  /** Whether a replica of another store has refused the call at its start. */
+  boolean isWrongStore() {
+    return reason().equals("WRONG_STORE");
+  }
+
   private Failure outOfRange(String text) {
     Retained detail = retained();
     RetainedRange range =
@@ -118,6 +123,9 @@ final class RpcStatus {
 
   /** Classifies the failure of a unary commit. */
   CommitAnswer commitAnswer(String address) {
+    if (isWrongStore()) {
+      return new CommitAnswer.NotLeader(text(address), null, 0);
+    }
     return switch (status.getCode()) {
       case ABORTED, FAILED_PRECONDITION -> refusedOrUndetermined();
       case OUT_OF_RANGE -> outOfRange();
@@ -221,7 +229,8 @@ final class RpcStatus {
     } else if (cause != null && cause.getMessage() != null && !text.contains(cause.getMessage())) {
       text += ": " + cause.getMessage();
     }
-    return address.isEmpty() ? text : text + " (" + address + ")";
+    boolean isNamed = address.isEmpty() || (isWrongStore() && text.startsWith(address));
+    return isNamed ? text : text + " (" + address + ")";
   }
 
   /** Replaces gRPC's internal descriptions of a broken connection with plain ones. */

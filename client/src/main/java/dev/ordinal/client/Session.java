@@ -15,17 +15,24 @@ final class Session {
   static final int WINDOW = 256;
 
   private final long id;
+  private final int generation;
   private final BitSet known = new BitSet(WINDOW);
   private long next = 1;
   private long acknowledgedThrough;
   private boolean retired;
 
-  Session(long id) {
+  /** {@code generation} is that of {@link StoreIdentity}. */
+  Session(long id, int generation) {
     this.id = id;
+    this.generation = generation;
   }
 
   long id() {
     return id;
+  }
+
+  int generation() {
+    return generation;
   }
 
   /** Whether another sequence fits into the window. */

@@ -4,8 +4,10 @@ import dev.ordinal.proto.store.v1.CloseSessionReply;
 import dev.ordinal.proto.store.v1.CloseSessionRequest;
 import dev.ordinal.proto.store.v1.OpenSession;
 import dev.ordinal.proto.store.v1.OpenSessionRequest;
+import dev.ordinal.proto.store.v1.QueryOutcomeReply;
 import dev.ordinal.proto.store.v1.StoreGrpc;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -25,19 +27,62 @@ final class Sessions {
   private static final Duration TTL = Duration.ofMinutes(5);
 
   private final Calls calls;
+  private final StoreIdentity store;
   private final String name;
-  private @Nullable Session session;
+  private volatile @Nullable Session session;
+
+  /** The highest ID of its sessions in stores before that of {@link #session}. */
+  private volatile long formerThrough;
+
   private boolean opening;
   private HistoryId history = HistoryId.ANY;
 
-  Sessions(Calls calls, String name) {
+  Sessions(Calls calls, StoreIdentity store, String name) {
+    this.store = store;
     this.calls = calls;
     this.name = name;
   }
 
   /** The current session, or null if one must be opened first. */
   @Nullable Session current() {
-    return session == null || session.isRetired() ? null : session;
+    return session == null || session.isRetired() || isOfFormerStore(session) ? null : session;
+  }
+
+  /** Each store counts its own sessions, so its successor may give that ID to another client. */
+  boolean isOfFormerStore(@Nullable Session one) {
+    return one != null && one.generation() != store.generation();
+  }
+
+  /** What the answer to a query says about {@code of}. Any thread may call it. */
+  Optional<Outcome> outcome(TransactionId of, QueryOutcomeReply reply) {
+    if (of.session() > 0 && of.session() <= formerThrough()) {
+      return Optional.of(
+          new Outcome.Unknown(of.session(), of.sequence(), "the store was replaced"));
+    }
+    if (!reply.hasOutcome()) {
+      return Optional.empty();
+    }
+    CommitAnswer answer = OutcomeCodec.answer(reply.getOutcome());
+    if (answer instanceof CommitAnswer.Final known) {
+      return Optional.of(known.outcome());
+    }
+    String reason =
+        answer instanceof CommitAnswer.SessionLost lost ? lost.reason() : answer.toString();
+    return Optional.of(new Outcome.Unknown(of.session(), of.sequence(), reason));
+  }
+
+  private long formerThrough() {
+    Session last = session;
+    return last != null && isOfFormerStore(last)
+        ? Math.max(formerThrough, last.id())
+        : formerThrough;
+  }
+
+  /** Whether another attempt to open a session would fail in the same way. */
+  static boolean isFinal(OrdinalException cause) {
+    return cause.kind() == OrdinalException.Kind.INVALID
+        || cause.kind() == OrdinalException.Kind.REFUSED
+        || Detours.caused(cause);
   }
 
   /** Opens a session unless that is in progress. One of the callbacks then runs on the loop. */
@@ -61,7 +106,8 @@ final class Sessions {
               opening = false;
               if (reply != null) {
                 notice(new HistoryId(reply.getHistory()));
-                session = new Session(reply.getSession());
+                formerThrough = formerThrough();
+                session = new Session(reply.getSession(), store.generation());
                 onOpened.run();
               } else {
                 onFailed.accept(OrdinalException.of(failure));

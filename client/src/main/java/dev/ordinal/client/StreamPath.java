@@ -238,7 +238,10 @@ final class StreamPath implements CommitPath {
         }
         RpcStatus cause = new RpcStatus(status, trailers);
         Failure failure = cause.failure(address);
-        if (failure.isRefusal() || failure.needsRenewal()) {
+        if (cause.isWrongStore()) {
+          sentBeforeLastFrame = 0; // No frame was processed.
+          end(cause.text(address), cause.commitAnswer(address));
+        } else if (failure.isRefusal() || failure.needsRenewal()) {
           refused(failure, cause.text(address));
         } else {
           end("the stream ended: " + cause.text(address));

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.Test;
 
 class SessionTest {
-  private final Session session = new Session(7);
+  private final Session session = new Session(7, 0);
 
   @Test
   void acknowledgesTheContiguousPrefixOfKnownOutcomes() {

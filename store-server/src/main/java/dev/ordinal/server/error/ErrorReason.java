@@ -55,6 +55,11 @@ public enum ErrorReason {
       "The header ordinal-history names a history that has replaced this replica's.",
       "Retry at another replica. Stop this one: the store was recovered without it.",
       ""),
+  WRONG_STORE(
+      Code.UNAVAILABLE,
+      "The header ordinal-store names another store. This attempt had no effect.",
+      "Retry at another replica. Correct the address that has led here.",
+      ""),
   OVERLOADED(
       Code.RESOURCE_EXHAUSTED,
       "A queue is full (backpressure). This attempt had no effect.",

@@ -373,6 +373,14 @@ public final class Errors {
         List.of());
   }
 
+  public static RequestFailure wrongStore(String own, String meant) {
+    return new RequestFailure(
+        ErrorReason.WRONG_STORE,
+        "this replica belongs to the store %s, but the call is meant for the store %.36s"
+            .formatted(own, meant),
+        List.of());
+  }
+
   public static RequestFailure rulesAwaited() {
     return again(
         ErrorReason.RULES_CHANGED,

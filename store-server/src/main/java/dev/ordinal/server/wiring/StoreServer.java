@@ -55,6 +55,7 @@ import dev.ordinal.server.replica.AppliedSlot;
 import dev.ordinal.server.replica.StoreReplica;
 import dev.ordinal.server.rpc.ClientServices;
 import dev.ordinal.server.rpc.HistoryFence;
+import dev.ordinal.server.rpc.StoreFence;
 import dev.ordinal.server.rpc.auth.AccessInterceptor;
 import dev.ordinal.server.rpc.auth.ConnectionQuota;
 import dev.ordinal.server.rpc.call.ReadPool;
@@ -364,11 +365,12 @@ public final class StoreServer implements AutoCloseable {
     RequestLimiter limiter = new RequestLimiter(config.clientLimits().streamCredit());
     AccessInterceptor gate = new AccessInterceptor(access);
     HistoryFence fence = new HistoryFence(folder.identity().historyId());
+    StoreFence store = new StoreFence(folder.identity().clusterId());
     List<ServerServiceDefinition> services = new ArrayList<>(own.all());
     services.add(health.getHealthService().bindService());
     services.add(ProtoReflectionServiceV1.newInstance().bindService());
     services.replaceAll(each ->
-        limiter.before(ServerInterceptors.intercept(each, progress.streams(), gate, fence)));
+        limiter.before(ServerInterceptors.intercept(each, progress.streams(), gate, fence, store)));
     return Listener.open(
         new Listener.Offer(
             Listener.Callers.CLIENTS,
