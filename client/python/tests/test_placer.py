@@ -348,7 +348,7 @@ def test_a_placement_stays_only_if_cancel_has_failed(
         return ""
 
     with monkeypatch.context() as patch:
-        patch.setattr(client._replicas, "_headers", lambda _: token() or ())
+        patch.setattr(client._replicas, "_headers", lambda *_: token() or ())
         call = placer.place(task(1, 1, writes=Writes().put("t/dequeued", "") if has_writes else None))
         assert is_sending.wait(PATIENCE)
         assert call.cancel() != has_writes

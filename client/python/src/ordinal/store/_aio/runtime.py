@@ -38,6 +38,16 @@ async def _answer(call: Any, waiting: Work[T]) -> T:
 
 
 async def _reply(call: Any) -> tuple[Message, Headers]:
+    """As `_answer`, for a unary call. It needs no task, because a call that is done answers without waiting."""
+    done = asyncio.Event()
+    call.add_done_callback(lambda _: done.set())
+    try:
+        await done.wait()
+    except asyncio.CancelledError:
+        call.cancel()
+        raise
+    if call.cancelled():
+        raise _cancelled()
     return await call, await _headers(call)
 
 
@@ -109,7 +119,7 @@ class Tasks(Runtime):
                 raise _cancelled()
         call = stub(channel.unary_unary, method)(request, timeout=seconds, metadata=tuple(headers))
         self._track(channel, call)
-        return await _answer(call, _reply(call))
+        return await _reply(call)
 
     def stream(self, channel: Any, method: str, request: Message, headers: Headers) -> StreamWithHeaders:
         call = stub(channel.unary_stream, method)(request, metadata=tuple(headers))
