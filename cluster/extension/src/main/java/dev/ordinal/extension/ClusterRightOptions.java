@@ -97,6 +97,11 @@ final class ClusterRightOptions implements RightOptions {
   private List<String> useNamespace = List.of();
 
   @Override
+  public void check(AccessControl access, List<AccessRule> added) {
+    StoredRights.refuseSubmittingTeam(access, added);
+  }
+
+  @Override
   public List<String> warnings(AccessControl access, String role) {
     return team.isEmpty() ? List.of() : StoredRights.voiding(access).ofRole(role);
   }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -21,6 +22,8 @@ public final class VoidingRights {
   /** The store's own keys, on which no manager checks anything. */
   private static final List<String> ROWS = List.of("ecs/", "ecs-secrets/", "ecs-nodes/");
 
+  private static final String SUBMITTED = "ecs/submitted";
+
   private final List<Grant> grants = new ArrayList<>();
   private final SetMultimap<String, String> members = LinkedHashMultimap.create();
 
@@ -28,6 +31,10 @@ public final class VoidingRights {
     boolean gives(ClusterRight wanted, String name) {
       return wanted.path(name).startsWith(prefix)
           && right.matches(wanted.needsWrite() ? "admin|write" : "admin|write|read");
+    }
+
+    boolean letsSubmit() {
+      return prefix.startsWith(SUBMITTED) && right.matches("admin|write");
     }
 
     String option() {
@@ -54,14 +61,45 @@ public final class VoidingRights {
     List<String> warnings = new ArrayList<>();
     for (Team team : teams(role)) {
       for (Grant grant : grants) {
-        Set<String> holders = members.get(grant.role());
-        if (holders.contains(identity) || holders.contains(EVERYBODY)) {
+        if (holds(members.get(grant.role()), identity)) {
           voiding(grant, team)
               .ifPresent(option -> warnings.add(warning(identity, team, grant, option)));
         }
       }
     }
     return warnings;
+  }
+
+  /** Whether adding these rules to others can change the {@link #submittingTeams}. */
+  public boolean mayLetTeamSubmit() {
+    return !members.isEmpty()
+        || grants.stream().anyMatch(each -> each.letsSubmit() || !teams(each.role()).isEmpty());
+  }
+
+  /** Names the roles of teams, and their members, that have a right to write submitted rows. */
+  public List<String> submittingTeams() {
+    List<String> found = new ArrayList<>();
+    List<String> submitting = grants.stream().filter(Grant::letsSubmit).map(Grant::role).toList();
+    if (submitting.isEmpty()) {
+      return found;
+    }
+    Set<String> holders =
+        submitting.stream().flatMap(role -> members.get(role).stream()).collect(Collectors.toSet());
+    for (String role : grants.stream().map(Grant::role).distinct().toList()) {
+      for (Team team : teams(role)) {
+        if (submitting.contains(role)) {
+          found.add("the team %s".formatted(team.share()));
+        }
+        members.get(role).stream()
+            .filter(each -> each.equals(EVERYBODY) ? !holders.isEmpty() : holds(holders, each))
+            .forEach(each -> found.add("%s of the team %s".formatted(each, team.share())));
+      }
+    }
+    return found;
+  }
+
+  private static boolean holds(Set<String> holders, String identity) {
+    return holders.contains(identity) || holders.contains(EVERYBODY);
   }
 
   private List<Team> teams(String role) {

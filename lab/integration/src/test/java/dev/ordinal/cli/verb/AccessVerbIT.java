@@ -104,6 +104,28 @@ class AccessVerbIT {
     assertThat(said.toString()).contains("'*' is no wildcard", "type 'app/'");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "vision --write ecs/submitted/",
+        "other --write ecs/submitted/default/mine/ --to ann",
+        "feeders --to ann",
+        "feeders --to *",
+        "vision --to feed",
+        "feeders --team default/speech"
+      })
+  void noGrantLetsATeamWriteSubmittedRows(String grant) {
+    output("access grant vision --team default/vision --to ann");
+    output("access grant feeders --write ecs/submitted/ --to feed");
+    String before = output("access list");
+
+    assertThat(run("access grant " + grant)).isEqualTo(ExitCode.USAGE.code());
+    assertThat(said.toString()).contains("team", "any definition in any share");
+    assertThat(output("access list")).isEqualTo(before);
+    output("access revoke vision --team default/vision --from ann --force");
+    output("access revoke feeders --write ecs/submitted/ --from feed --force");
+  }
+
   @Test
   void rightsOnClustersAreGrantsOnPrefixes() {
     output("access grant shop --read-cluster shop --agent dev-* --use-secret /shop/*");

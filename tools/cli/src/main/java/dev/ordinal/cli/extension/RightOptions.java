@@ -10,6 +10,9 @@ public interface RightOptions {
   /** The rules in which the store keeps the rights that were named. */
   List<AccessRule> grantsTo(String role);
 
+  /** Throws {@link IllegalArgumentException} if these rules must not join the stored ones. */
+  default void check(AccessControl access, List<AccessRule> added) {}
+
   /** What the user should know after these rights were granted, in lines. */
   List<String> warnings(AccessControl access, String role);
 

@@ -183,6 +183,12 @@ public final class AccessVerb {
     return change(
         role,
         access -> {
+          role.clusters.check(
+              access,
+              rules.stream()
+                  .filter(AccessRule.class::isInstance)
+                  .map(AccessRule.class::cast)
+                  .toList());
           AccessEntries.Change done = access.entries().apply(rules, List.of(), false);
           role.clusters.warnings(access, role.role).forEach(role::say);
           return done;
