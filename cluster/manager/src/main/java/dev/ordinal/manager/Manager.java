@@ -11,6 +11,7 @@ import dev.ordinal.manager.history.ArchiveMigration;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Released;
+import dev.ordinal.manager.program.ListenAddress;
 import dev.ordinal.manager.webhooks.WebhookDeliveries;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -78,7 +79,7 @@ public final class Manager implements AutoCloseable {
    * @param store replicas, host:port
    * @param address to listen on; port 0: any free one
    * @param secrets by access key ID; without these and {@code accessKeys}, everybody may use the
-   *     manager
+   *     manager, and {@code address} must be a loopback address
    * @param instancesMax the limit of container instances in a new cluster
    * @param stoppedKept how long stopped tasks, deregistered instances and deleted services can be
    *     described
@@ -104,6 +105,10 @@ public final class Manager implements AutoCloseable {
     public Settings {
       store = List.copyOf(store);
       secrets = Map.copyOf(secrets);
+      if (secrets.isEmpty() && accessKeys.isEmpty()) {
+        ListenAddress.requireLoopback(
+            address, "the manager needs --access-key or --access-keys to listen there");
+      }
     }
 
     /** Without a file of access keys. */

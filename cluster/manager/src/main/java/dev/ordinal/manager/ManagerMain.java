@@ -78,7 +78,7 @@ public final class ManagerMain extends Verb {
       paramLabel = "ID=SECRET",
       description =
           "A key that may use the manager; can be repeated. @FILE reads it from a file."
-              + " Without any key everybody may, and signatures are ignored.")
+              + " Without any key, the manager listens only on loopback, and ignores signatures.")
   private Map<String, String> secrets = Map.of();
 
   @Option(

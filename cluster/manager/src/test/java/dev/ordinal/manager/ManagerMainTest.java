@@ -21,6 +21,9 @@ class ManagerMainTest {
       value = {
         "--listen=7500 | '7500' is not HOST:PORT with a port up to 65535",
         "--listen=here:70000 | 'here:70000' is not HOST:PORT with a port up to 65535",
+        "--listen=0.0.0.0:0 | the manager needs --access-key or --access-keys to listen there",
+        "--listen=[::]:0 | the manager needs --access-key or --access-keys to listen there",
+        "--listen=192.0.2.1:7500 | others can reach 192.0.2.1",
         "--addresses=here | an address is host:port with a port from 1 to 65535, was 'here'"
       })
   void aWrongArgumentIsToldInOneLine(String argument, String told) {

@@ -6,6 +6,7 @@ import dev.ordinal.kit.ReconcileLoop;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.model.Realm;
+import dev.ordinal.manager.program.ListenAddress;
 import dev.ordinal.services.plan.Health;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -37,13 +38,14 @@ public final class Blox implements AutoCloseable {
    * Begins.
    *
    * @param addresses replicas of the store, host:port
-   * @param address to listen on; port 0: any free one
+   * @param address on loopback, to listen on; port 0: any free one
    * @param healthyAfter how long a new daemon must run on one instance before it replaces the
    *     others
    * @throws RuntimeException if the store does not answer or the port is in use
    */
   public static Blox start(
       List<String> addresses, InetSocketAddress address, Realm realm, Duration healthyAfter) {
+    requireLoopback(address);
     ClusterStore store = ClusterStore.connectScheduler(addresses, "blox");
     try {
       return new Blox(
@@ -62,10 +64,17 @@ public final class Blox implements AutoCloseable {
    * @param address of the APIs; empty: only the scheduler runs
    */
   public static Blox on(ClusterStore shared, Optional<InetSocketAddress> address, Realm realm) {
+    address.ifPresent(Blox::requireLoopback);
     return new Blox(
         new ApiContext(shared.share(), realm, InstantSource.system(), 0),
         address,
         Health.HEALTHY_AFTER);
+  }
+
+  private static void requireLoopback(InetSocketAddress address) {
+    ListenAddress.requireLoopback(
+        address,
+        "Blox has no access keys, so listen on loopback, behind a proxy that authenticates them");
   }
 
   /** The port of the APIs, which it must serve. */

@@ -32,7 +32,7 @@ final class ServeVerb implements Callable<Integer> {
       paramLabel = "HOST:PORT",
       converter = ListenAddress.class,
       defaultValue = "127.0.0.1:2000",
-      description = "Where clients connect (default: ${DEFAULT-VALUE}).")
+      description = "The loopback address for clients (default: ${DEFAULT-VALUE}).")
   private InetSocketAddress listen = new InetSocketAddress(0);
 
   @Within(min = 0)

@@ -12,6 +12,19 @@ public final class ListenAddress implements ITypeConverter<InetSocketAddress> {
     return new HostPortConverter().convert(text);
   }
 
+  /**
+   * Throws {@link IllegalArgumentException} if other machines can reach {@code address}.
+   *
+   * @param remedy how to serve them safely
+   */
+  public static void requireLoopback(InetSocketAddress address, String remedy) {
+    if (!address.isUnresolved() && !address.getAddress().isLoopbackAddress()) {
+      throw new IllegalArgumentException(
+          "others can reach %s, and could run anything in the cluster; %s"
+              .formatted(address.getHostString(), remedy));
+    }
+  }
+
   /** What a server says that was asked to listen at {@code address}, and has got {@code port}. */
   public static String ready(InetSocketAddress address, int port) {
     return "ready at %s://%s:%d".formatted(HttpTls.scheme(), address.getHostString(), port);
