@@ -10,8 +10,8 @@ trap '[ ! -d "$work/worker" ] || "$ordinal" node stop --dir "$work/worker" >&2 |
 ports=()
 for name in clients peers metrics console manager join dns; do ports+=(--port "$name=$((port++))"); done
 if [ -z "${worker:-}" ]; then
-  "$ordinal" node init --address 127.0.0.1 --name idle --agent "${ports[@]}" >/dev/null
+  "$ordinal" node init --address 127.0.0.1 --name idle --agent "${ports[@]}" -- --processes >/dev/null
 else
   token=$("$ordinal" node init --address 127.0.0.1 --name idle "${ports[@]}" | grep -o 'worker\.[0-9a-f]\{8\}\.[^ ]*')
-  "$ordinal" node join "127.0.0.1:$((port - 2))" --dir "$work/worker" --name worker --token "$token" >/dev/null
+  "$ordinal" node join "127.0.0.1:$((port - 2))" --dir "$work/worker" --name worker --token "$token" -- --processes >/dev/null
 fi

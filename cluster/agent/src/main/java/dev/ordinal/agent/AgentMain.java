@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,8 +31,8 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description =
-        "Makes this machine an instance of a cluster and runs its tasks, as processes or"
-            + " in Docker. The cluster must exist.")
+        "Makes this machine an instance of a cluster and runs its tasks, with --docker or"
+            + " --processes. The cluster must exist.")
 public final class AgentMain extends TlsOptions implements Callable<Integer> {
   /** Scripts wait for the first line of the output, and may start the manager only then. */
   private static final Duration READY_PATIENCE = Duration.ofSeconds(10);
@@ -54,8 +55,8 @@ public final class AgentMain extends TlsOptions implements Callable<Integer> {
       paramLabel = "DIR",
       description =
           "Keeps the instance's identity and the output of tasks across restarts"
-              + " (default: ${DEFAULT-VALUE}).")
-  private Path data = Path.of(".ordinal/agent");
+              + " (default: ~/.ordinal/agent).")
+  private @Nullable Path data;
 
   @Option(
       names = "--access-key",
@@ -84,7 +85,12 @@ public final class AgentMain extends TlsOptions implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     machine.check();
-    Path folder = Files.createDirectories(data.toAbsolutePath());
+    machine.requireRuntime("");
+    Path folder =
+        Files.createDirectories(
+            data == null
+                ? DefaultFolder.find(Path.of(System.getProperty("user.home")), Path.of(""))
+                : data.toAbsolutePath());
     try (FileChannel lock =
         FileChannel.open(
             folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {

@@ -18,7 +18,9 @@ import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Within;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,6 +43,11 @@ public final class AgentOptions {
 
   @Option(names = "--docker", description = "Run containers in the engine of DOCKER_HOST.")
   private boolean docker;
+
+  @Option(
+      names = "--processes",
+      description = "Run commands as plain processes of this user, without images or isolation.")
+  private boolean processes;
 
   @Option(
       names = "--docker-network",
@@ -146,7 +153,25 @@ public final class AgentOptions {
     return doubts;
   }
 
+  /**
+   * Throws {@link IllegalArgumentException} unless the options say how tasks run.
+   *
+   * @param before what the user must type before such an option
+   */
+  public void requireRuntime(String before) {
+    if (!docker && !processes) {
+      throw new IllegalArgumentException(
+          ("say how this machine runs tasks: add '%1$s--docker' for containers, or"
+                  + " '%1$s--processes' to run their commands as the user %2$s, without"
+                  + " images or isolation")
+              .formatted(before, System.getProperty("user.name")));
+    }
+  }
+
   void check() {
+    if (docker && processes) {
+      throw new IllegalArgumentException("give --docker or --processes, not both");
+    }
     if (!docker && (network != null || imagePull != ImagePull.ALWAYS)) {
       throw new IllegalArgumentException("--docker-network and --image-pull need --docker");
     }
@@ -176,13 +201,32 @@ public final class AgentOptions {
   public Agent agent(
       ManagerClient manager, String cluster, Path folder, Map<String, String> defaults)
       throws InterruptedException {
+    keepRuntimeNamed(folder);
     Agent.Machine machine = machine(cluster, folder, defaults);
+    // A node of 0.9.0 or older names no runtime. On loopback, it is a trial on one machine.
+    boolean isTrial = !processes && defaults.getOrDefault(Attribute.ADDRESS, "").startsWith("127.");
+    ContainerRuntime runtime = runtime(folder);
     return new Agent(
         manager,
         machine,
-        runtime(folder),
+        isTrial && runtime instanceof ProcessRuntime plain ? plain.asStandIn() : runtime,
         identity(folder),
         new ShutdownTimes(Duration.ofSeconds(shutdownSeconds)));
+  }
+
+  /** Options that lose their {@code --docker} in an edit must not pass for those of an old node. */
+  private void keepRuntimeNamed(Path folder) {
+    Path mark = folder.resolve("runtime-named");
+    if (Files.exists(mark)) {
+      requireRuntime("");
+    } else if (docker || processes) {
+      try {
+        Files.createDirectories(folder);
+        Files.createFile(mark);
+      } catch (IOException e) {
+        throw new UncheckedIOException("cannot write " + mark, e);
+      }
+    }
   }
 
   private ContainerRuntime runtime(Path folder) {

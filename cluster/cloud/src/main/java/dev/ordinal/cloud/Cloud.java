@@ -83,7 +83,7 @@ final class Cloud implements AutoCloseable {
     ContainerRuntime runtime =
         docker.isPresent()
             ? new DockerRuntime(Optional.empty(), PATIENCE, docker.get(), folder)
-            : new ProcessRuntime(folder, PATIENCE);
+            : new ProcessRuntime(folder, PATIENCE).asStandIn();
     agents.add(new Agent(calls, machine, runtime, Optional.of(folder.resolve("instance"))));
     docker.ifPresent(_ -> dockerFolders.add(folder));
     agents.getLast().start();

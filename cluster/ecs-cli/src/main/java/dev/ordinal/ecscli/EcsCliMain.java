@@ -96,7 +96,8 @@ public final class EcsCliMain {
 
   @Command(
       name = "up",
-      description = "Creates a cluster, with container instances on this machine.")
+      description =
+          "Creates a cluster for a trial, with instances on this machine that run no images.")
   void up(
       @Mixin Target target,
       @Within(min = 1, max = 100)
@@ -116,6 +117,7 @@ public final class EcsCliMain {
       throws IOException, InterruptedException {
     Configuration where = target.configuration();
     try (ClusterApi api = target.connect()) {
+      new TrialCluster(api, fleet(where).folder(), where).require();
       var _ = api.call("CreateCluster", Map.of("clusterName", where.cluster()));
       target.out().printf("Created cluster cluster=%s%n", where.cluster());
       String instanceType = type == null ? "t2.micro" : String.join(".", type);
@@ -148,6 +150,9 @@ public final class EcsCliMain {
                 new IllegalArgumentException(
                     "cluster %s has no container instances of 'up'".formatted(where.cluster())));
     try (ClusterApi api = target.connect()) {
+      if (size >= last.size()) {
+        new TrialCluster(api, fleet.folder(), where).require();
+      }
       fleet.become(
           new FleetFolder.Wanted(where.cluster(), where.endpoint(), size, last.instanceType()),
           api);

@@ -93,7 +93,7 @@ final class FleetProcess {
           new Agent(
               manager,
               LocalMachine.USUAL.in(wanted.cluster(), index - 1, wanted.instanceType()),
-              new ProcessRuntime(folder.instance(index), PATIENCE),
+              new ProcessRuntime(folder.instance(index), PATIENCE).asStandIn(),
               Optional.of(folder.identity(index)));
       agents.add(agent);
       agent.start();

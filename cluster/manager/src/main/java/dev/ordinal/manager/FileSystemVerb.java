@@ -111,8 +111,10 @@ final class FileSystemVerb extends ShowOrChangeVerb {
         .fileSystems()
         .forEach((name, source) -> {
           if (id == null || id.equals(name)) {
-            List<String> problems = findings.aboutFileSystem(name);
-            lines.add(new Line(name, source, machines - problems.size(), problems));
+            List<String> problems = new ArrayList<>(findings.aboutFileSystem(name));
+            int providing = machines - problems.size();
+            problems.addAll(findings.aboutLocalFiles(name));
+            lines.add(new Line(name, source, providing, problems));
           }
         });
     if (json.isOn()) {

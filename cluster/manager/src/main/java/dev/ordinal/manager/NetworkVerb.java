@@ -72,7 +72,9 @@ final class NetworkVerb extends ShowOrChangeVerb {
   @Option(
       names = "--publish",
       paramLabel = "all|balancers",
-      description = "Which ports of new awsvpc tasks get a host port. Initially all.")
+      description =
+          "Which ports of new awsvpc tasks without a public IP get a host port. Initially those"
+              + " of load balancers.")
   private @Nullable String publish;
 
   @Mixin private JsonOption json = new JsonOption();

@@ -11,6 +11,7 @@ import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.network.GangVariables;
 import dev.ordinal.manager.network.Provided;
+import dev.ordinal.manager.placement.ImageRules;
 import java.util.Map;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +49,7 @@ record GangAddresses(@Nullable String mainTask, @Nullable String hostAddress, bo
   /** A definition that a user has written keeps its mode. */
   private static boolean allowsNetwork(Catalog seen, TaskDefinition definition) {
     return definition.isAwsvpc()
-        || definition.family().startsWith(ImageDefinitions.FAMILY)
+        || definition.family().startsWith(ImageRules.JOB_FAMILY)
         || JobDefinition.SHELF.version(seen, JobDefinition.row(definition)) > 0;
   }
 

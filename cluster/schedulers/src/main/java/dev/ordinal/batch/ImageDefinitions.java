@@ -9,6 +9,7 @@ import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.DefinitionRules;
+import dev.ordinal.manager.placement.ImageRules;
 import dev.ordinal.manager.placement.RequiredAttributes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -20,11 +21,6 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ImageDefinitions {
   /** A request has this and the image in the place of its definition. No family has the sign. */
   private static final String MARK = "image=";
-
-  /** The names of their families begin with this text. */
-  static final String FAMILY = "image-";
-
-  private static final int HASH_DIGITS = 16;
 
   /** A job that names no size gets these. */
   public static final int CPU = 256;
@@ -48,11 +44,11 @@ public final class ImageDefinitions {
   static TaskDefinition of(Catalog seen, JobRequest request) {
     String image = request.taskDefinition().substring(MARK.length());
     String family =
-        FAMILY
+        ImageRules.JOB_FAMILY
             + Hashing.sha256()
                 .hashString(image, StandardCharsets.UTF_8)
                 .toString()
-                .substring(0, HASH_DIGITS)
+                .substring(0, ImageRules.HASH_DIGITS)
             + (request.gang() ? "-gang" : "");
     TaskDefinition next = next(seen, request, family, image);
     return seen.definition(family)

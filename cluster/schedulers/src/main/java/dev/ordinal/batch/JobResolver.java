@@ -22,6 +22,7 @@ public final class JobResolver {
 
   private record Kind(
       String definition,
+      boolean hasCommand,
       TaskSize size,
       @Nullable String strategy,
       Topology topology,
@@ -41,6 +42,7 @@ public final class JobResolver {
     Kind kind =
         new Kind(
             job.request().taskDefinition(),
+            !job.commandOf(0).isEmpty(),
             settings.size(),
             settings.strategy(),
             settings.topologyOrAny(),

@@ -10,7 +10,6 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.ServiceAction;
 import dev.ordinal.manager.model.Task;
-import dev.ordinal.manager.network.ClusterFeatures;
 import dev.ordinal.manager.network.Provided;
 import dev.ordinal.manager.placement.NoEffect;
 import dev.ordinal.manager.waiting.WaitReason;
@@ -51,7 +50,7 @@ record ServiceSteps(ServiceEvents events) {
     }
   }
 
-  /** Warns of tasks that find other volumes than their predecessors, or no aliases. */
+  /** Warns of tasks that find no aliases. */
   private void reportMissingFeatures(List<String> ids) {
     Catalog latest = events.store().latest();
     Service service = events.service();
@@ -70,24 +69,6 @@ record ServiceSteps(ServiceEvents events) {
                 task,
                 "That is not in the cluster's network, so the task finds"
                     + " no alias of Service Connect."));
-    for (String id :
-        latest
-            .definition(service.taskDefinition())
-            .map(latest.on(FeatureRows.CLUSTERS, cluster).orElse(ClusterFeatures.NONE)::unmapped)
-            .orElse(List.of())) {
-      started.stream()
-          .filter(task -> NoEffect.includes(task, "efsVolumeConfiguration"))
-          .filter(task ->
-              latest
-                  .groupFrom(cluster, service.group(), "")
-                  .anyMatch(other -> !other.instanceId().equals(task.instanceId())))
-          .findFirst()
-          .ifPresent(task ->
-              warn(
-                  task,
-                  "It does not see the files of tasks on other instances. "
-                      + ClusterFeatures.warning(id)));
-    }
   }
 
   private void warn(Task task, String why) {

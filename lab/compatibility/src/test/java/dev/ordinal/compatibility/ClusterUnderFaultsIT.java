@@ -93,7 +93,9 @@ class ClusterUnderFaultsIT {
       String name = "agent-" + order.getFirst().getPort();
       String both = "--manager=%s,%s".formatted(order.getFirst(), order.getLast());
       started.add(
-          programs.start(name, Ordinal.command("agent", both, "--data=" + folder.resolve(name))));
+          programs.start(
+              name,
+              Ordinal.command("agent", "--processes", both, "--data=" + folder.resolve(name))));
     }
     return started;
   }

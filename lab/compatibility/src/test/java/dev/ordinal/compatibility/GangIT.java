@@ -47,6 +47,7 @@ class GangIT {
     Program.require("busybox", "ORDINAL_NAMESPACES");
     try (Lan lan = new Lan(folder)) {
       Computer server = startCluster(lan, inDocker);
+      String image = inDocker ? " --image busybox" : " --image none";
       Computer laptop = lan.add("laptop");
       laptop.run("ip rule add dport 7001 prohibit");
       Files.writeString(folder.resolve("exchange"), EXCHANGE);
@@ -54,11 +55,12 @@ class GangIT {
 
       laptop.run(
           AS_ANN
-              + "ordinal batch submit pair --image busybox --gang --count 2 --cpu 1024"
+              + "ordinal batch submit pair --gang --count 2 --cpu 1024"
+              + image
               + " -- sh -c \"$(cat exchange)\"");
       awaitExchange(laptop, 1, inDocker);
       server.asAdmin(
-          "ordinal batch submit urgent --image busybox --cpu 1024 --precedence 350 -- true");
+          "ordinal batch submit urgent --cpu 1024 --precedence 350" + image + " -- true");
       awaitExchange(laptop, 2, inDocker);
 
       laptop.run(AS_ANN + "timeout 300 ordinal batch wait pair");
@@ -74,7 +76,9 @@ class GangIT {
         worker.startDockerWithFirewall();
       }
       worker.run(
-          join + " -- --cpu 1024 --memory 1024 --stop-timeout 1" + (inDocker ? Lan.IN_DOCKER : ""));
+          join
+              + " -- --cpu 1024 --memory 1024 --stop-timeout 1"
+              + (inDocker ? Lan.IN_DOCKER : " --processes"));
     }
     server.asAdmin(
         """

@@ -22,7 +22,8 @@ import tools.jackson.databind.json.JsonMapper;
 class MachinesIT {
   static final String SMALL = " --replica memory=512m --timeout 5m";
   static final String INIT = "ordinal node init --address 10.0.0.1" + SMALL;
-  private static final String JOIN = "ordinal node join 10.0.0.1 --token ";
+  private static final String AGENT = " --agent -- --processes";
+  private static final String JOIN = "ordinal node join 10.0.0.1 --token %s -- --processes";
 
   @TempDir private Path folder;
 
@@ -38,17 +39,19 @@ class MachinesIT {
       server.run("ordinal node token revoke " + revoked.id());
 
       String other = "x".repeat(43);
-      assertThat(worker.run(1, JOIN + token.text().replace(token.pin(), other)))
+      assertThat(worker.run(1, JOIN.formatted(token.text().replace(token.pin(), other))))
           .contains("has another authority");
-      assertThat(worker.run(1, JOIN + token.text().replace(token.secret(), other)))
+      assertThat(worker.run(1, JOIN.formatted(token.text().replace(token.secret(), other))))
           .contains("is wrong");
-      assertThat(worker.run(1, JOIN + token.text() + " --server")).contains("makes no server");
-      assertThat(worker.run(1, JOIN + revoked.text() + " --server")).contains("was revoked");
+      assertThat(worker.run(1, JOIN.formatted(token.text() + " --server --agent")))
+          .contains("makes no server");
+      assertThat(worker.run(1, JOIN.formatted(revoked.text() + " --server --agent")))
+          .contains("was revoked");
       await().until(() -> Instant.now().isAfter(expired.expiry()));
-      assertThat(worker.run(1, JOIN + expired.text())).contains("expired at");
+      assertThat(worker.run(1, JOIN.formatted(expired.text()))).contains("expired at");
 
-      assertThat(worker.run(command(printed, "worker")))
-          .contains("w1 is ready at 10.0.0.2", "plain processes");
+      assertThat(worker.run(2, command(printed, "worker"))).contains("'-- --processes'");
+      assertThat(worker.run(worker(printed))).contains("w1 is ready at 10.0.0.2");
       assertThat(printed).contains(token.text() + " -- --docker");
       assertThat(worker.run("ls w1/keys").lines())
           .containsExactly("agent.key", "ca.pem", "machine.key");
@@ -68,11 +71,11 @@ class MachinesIT {
       Computer w2 = lan.add("w2");
       String printed = s1.run(INIT + " --certificate-life 90s");
       // This worker is told only of the server that will be lost.
-      w1.run(command(printed, "worker"));
+      w1.run(worker(printed));
       s2.run(command(printed, "server") + SMALL);
       s3.run(command(printed, "server") + SMALL);
       Instant firstCertificatesEnd = certificateEnd(s3);
-      w2.run(command(printed, "worker"));
+      w2.run(worker(printed));
       startService(s1);
       awaitTasks(2, w1, w2);
       awaitVoters(s2, "s1", "s2", "s3");
@@ -112,9 +115,9 @@ class MachinesIT {
     try (Lan lan = new Lan(folder)) {
       Computer s1 = lan.add("s1");
       Computer w1 = lan.add("w1");
-      String printed = s1.run(INIT + " --agent -- --cpu 512");
-      w1.run(command(printed, "worker"));
-      assertThat(w1.run(command(printed, "worker"))).contains("runs already");
+      String printed = s1.run(INIT + AGENT + " --cpu 512");
+      w1.run(worker(printed));
+      assertThat(w1.run(worker(printed))).contains("runs already");
       assertThat(s1.run(1, "ordinal node leave")).contains("is the last server");
 
       String stored = s1.asAdmin("ordinal scan --prefix '' --json");
@@ -151,7 +154,7 @@ class MachinesIT {
       awaitTasks(2, s1);
       eventually(() -> assertThat(s1.file("keys/access.keys")).content().doesNotContain(secret));
       w1.switchOn();
-      assertThat(w1.run(1, command(printed, "worker"))).contains("was removed");
+      assertThat(w1.run(1, worker(printed))).contains("was removed");
 
       w1.run("ordinal node leave; " + command(printed, "server") + SMALL);
       assertThat(s1.run(1, "ordinal node leave --timeout 5s")).contains("--force");
@@ -170,7 +173,7 @@ class MachinesIT {
       Computer w1 = lan.add("w1");
       String printed = s1.run(INIT);
       String join = command(printed, "server") + SMALL;
-      w1.run(command(printed, "worker"));
+      w1.run(worker(printed));
 
       s2.run(join);
       s1.run("ordinal node leave");
@@ -191,11 +194,11 @@ class MachinesIT {
       Computer s2 = lan.add("s2");
       Computer s3 = lan.add("s3");
       Computer w1 = lan.add("w1");
-      String printed = s1.run(INIT + " --agent");
+      String printed = s1.run(INIT + AGENT);
       String join = command(printed, "server") + SMALL;
       s2.run(join);
       s3.run(join);
-      w1.run(command(printed, "worker"));
+      w1.run(worker(printed));
       String recover = advice("ordinal node recover");
       assertThat(s2.run(1, recover)).contains("needs no recovery");
 
@@ -231,7 +234,7 @@ class MachinesIT {
     try (Lan lan = new Lan(folder)) {
       Computer s1 = lan.add("s1");
       Computer w1 = lan.add("w1");
-      w1.run(command(s1.run(INIT), "worker"));
+      w1.run(worker(s1.run(INIT)));
       String status = advice("ordinal node status");
       String moment = s1.asAdmin("ordinal put a 1 | grep -o '[0-9,]*$'");
       s1.asAdmin("ordinal delete --prefix ecs-nodes/");
@@ -277,7 +280,7 @@ class MachinesIT {
       s1.asAdmin("AWS_ENDPOINT_URL=https://api:7500 aws ecs list-clusters");
       s2.run(command(printed, "server") + SMALL);
       s3.run(command(printed, "server") + SMALL);
-      w1.run(command(printed, "worker"));
+      w1.run(worker(printed));
 
       String renumber = "ip address flush dev eth0; ip address add dev eth0 ";
       w1.run(renumber + "10.0.0.44/24");
@@ -307,8 +310,8 @@ class MachinesIT {
     try (Lan lan = new Lan(folder)) {
       Computer s1 = lan.add("s1");
       Computer w1 = lan.add("w1");
-      assertThat(s1.run(INIT + " --agent --no-tokens")).doesNotContain("--token");
-      w1.run(command(s1.run("ordinal node token create --uses 1"), "worker"));
+      assertThat(s1.run(INIT + " --no-tokens" + AGENT)).doesNotContain("--token");
+      w1.run(worker(s1.run("ordinal node token create --uses 1")));
       startService(s1);
       s1.run("cp -a s1/admin copy; ordinal node profile create ann --admin --out old");
       s1.run(advice("ordinal node profile revoke"));
@@ -342,7 +345,7 @@ class MachinesIT {
     try (Lan lan = new Lan(folder)) {
       Computer s1 = lan.add("s1");
       Computer w1 = lan.add("w1");
-      w1.run(command(s1.run(INIT + " --agent"), "worker"));
+      w1.run(worker(s1.run(INIT + AGENT)));
       startService(s1);
       awaitTasks(2, s1, w1);
       String list = "pgrep -fx 'sleep 3600'";
@@ -406,8 +409,8 @@ class MachinesIT {
       Computer s2 = lan.add("s2");
       Computer w1 = lan.add("w1");
       Computer fresh = lan.add("fresh");
-      String printed = s1.run(INIT + " --agent -- --memory 8");
-      w1.run(command(printed, "worker"));
+      String printed = s1.run(INIT + AGENT + " --memory 8");
+      w1.run(worker(printed));
       startService(s1);
       s1.run(
           "echo a passphrase of some length >passphrase; DEST=saved; "
@@ -422,7 +425,7 @@ class MachinesIT {
       s2.asAdmin("ordinal put late kept");
       awaitBackup(s2);
 
-      String restore = "DEST=saved; " + advice("ordinal node init") + " --name s1 --agent" + SMALL;
+      String restore = "DEST=saved; " + advice("ordinal node init") + " --name s1" + SMALL + AGENT;
       assertThat(fresh.run(1, restore)).contains("still runs", "10.0.0.1:7501 ends at slot");
       s1.switchOff();
       s2.switchOff();
@@ -467,6 +470,10 @@ class MachinesIT {
         .findAny()
         .orElseThrow()
         .replace(" -- --docker", "");
+  }
+
+  private static String worker(String printed) {
+    return command(printed, "worker") + " -- --processes";
   }
 
   private static JoinToken token(String command) {

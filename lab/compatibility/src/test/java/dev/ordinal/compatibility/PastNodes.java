@@ -40,7 +40,9 @@ final class PastNodes {
           "ordinal node init --address %s --replica memory=512m --certificate-life 10m --timeout 5m"
               .formatted(server.address()));
       String token = server.run("ordinal node token create --quiet");
-      worker.run("ordinal node join %s --timeout 5m --token %s".formatted(server.address(), token));
+      worker.run(
+          "ordinal node join %s --timeout 5m --token %s -- --processes"
+              .formatted(server.address(), token));
       server.asAdmin("ordinal put user/greeting hello");
       mountVolume(server);
       server.run("echo 'a sample passphrase' >" + PASSPHRASE);

@@ -60,7 +60,7 @@ class ProductionGuidesIT {
         page.path(),
         page.text()
             .replace("10.0.0.", "127.0.1.")
-            .replaceAll("( --)? --docker", "")
+            .replace(" --docker", " --processes")
             .replaceAll("(?m)^(\\$ )?ordinal ", "$1./ordinal "));
   }
 

@@ -34,7 +34,7 @@ class ProgramsIT {
     String programs = programsOfTraefikPage();
     try (Lan lan = new Lan(folder)) {
       Computer server = lan.add("s1");
-      server.run(INIT);
+      server.run(INIT + " --processes");
       followTraefikPage(server, programs, "## Or run it as a daemon");
 
       assertThat(server.asAdmin(programs + python("with_boto3.py")))
@@ -186,7 +186,7 @@ class ProgramsIT {
   private String onANode(String script) throws Exception {
     try (Lan lan = new Lan(folder)) {
       Computer server = lan.add("s1");
-      server.run(INIT);
+      server.run(INIT + " --processes");
       return server.asAdmin(script);
     }
   }

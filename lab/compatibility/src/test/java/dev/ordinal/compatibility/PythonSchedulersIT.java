@@ -65,7 +65,7 @@ class PythonSchedulersIT {
     for (Computer each : servers.subList(1, servers.size())) {
       each.run(MachinesIT.command(printed, "server") + " --replica memory=512m --timeout 5m");
     }
-    worker.run(MachinesIT.command(printed, "worker") + " -- --cpu 4096 --memory 4096");
+    worker.run(MachinesIT.command(printed, "worker") + " -- --processes --cpu 4096 --memory 4096");
     MachinesIT.eventually(() ->
         assertThat(servers.getFirst().run("ordinal node list").lines())
             .filteredOn(line -> line.contains(" voter ") || line.contains(" leader "))

@@ -16,6 +16,9 @@ import java.util.stream.Collectors;
 record Surface(Map<String, String> facts) {
   private static final String IS = " = ";
 
+  /** The options whose released default could lead to a wrong result; see the changelog. */
+  private static final List<String> SAFER_DEFAULTS = List.of("option ordinal agent --data");
+
   Surface {
     facts = new TreeMap<>(facts);
   }
@@ -56,11 +59,18 @@ record Surface(Map<String, String> facts) {
       String is = present.facts.get(what);
       if (is == null) {
         breaks.add("%s is gone; it was: %s".formatted(what, was));
-      } else if (!plain(is).equals(plain(was)) && !hasBecomeOptional(was, is)) {
+      } else if (!plain(is).equals(plain(was))
+          && !hasBecomeOptional(was, is)
+          && !hasSaferDefault(what, was, is)) {
         breaks.add("%s was: %s; it is: %s".formatted(what, was, is));
       }
     });
     return breaks;
+  }
+
+  private static boolean hasSaferDefault(String what, String was, String is) {
+    return SAFER_DEFAULTS.contains(what)
+        && was.replaceFirst(", default .*", "").equals(is.replaceFirst(", default .*", ""));
   }
 
   /** Every caller gives an argument that was required, so none notices that it may be left out. */

@@ -164,7 +164,13 @@ class DockerTaskIT {
              echo db >> log; httpd -p 5432; sleep 600 & wait']}]}
         """
             .formatted(engine.name(), common()));
-    String task = ecs.run("{'taskDefinition': '%s'}".formatted(engine.name()));
+    String task =
+        ecs.run(
+            """
+            {'taskDefinition': '%s',
+             'networkConfiguration': {'awsvpcConfiguration': {'assignPublicIp': 'ENABLED'}}}
+            """
+                .formatted(engine.name()));
     JsonNode running = awaitStatus(task, "RUNNING");
     assertThat(running.toString()).doesNotContain("correct horse");
     assertThat(running.path("healthStatus").asString()).isEqualTo("HEALTHY");

@@ -54,7 +54,8 @@ class ProcessExecIT extends ExecContract {
   void start(@TempDir Path folder) {
     cluster =
         new OneInstance(
-            folder, () -> new ProcessRuntime(folder.resolve("tasks"), Duration.ofSeconds(1)));
+            folder,
+            () -> new ProcessRuntime(folder.resolve("tasks"), Duration.ofSeconds(1)).asStandIn());
     task =
         cluster.run(
             "{'family': 'site', 'cpu': '512', 'containerDefinitions': %s}"

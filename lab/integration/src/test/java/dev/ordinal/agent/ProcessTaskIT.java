@@ -204,7 +204,7 @@ class ProcessTaskIT {
         {'family': 'job', 'containerDefinitions': [
           {'name': 'work', 'image': 'any', 'memory': 50, 'entryPoint': ['sh', '-c'],
            'command': ['echo $WHO; exit 3'], 'environment': [{'name': 'WHO', 'value': 'nobody'}]},
-          {'name': 'log', 'image': 'any', 'memory': 50, 'essential': false}]}
+          {'name': 'log', 'image': 'none', 'memory': 50, 'essential': false}]}
         """);
     JsonNode started =
         ecs.call(

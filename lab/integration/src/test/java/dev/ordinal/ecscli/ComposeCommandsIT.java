@@ -52,7 +52,7 @@ class ComposeCommandsIT {
         new Agent(
             new ManagerClient(http.client(), List.of(endpoint)),
             LocalMachine.USUAL.in("default", 0, "t2.micro"),
-            new ProcessRuntime(folder.resolve("instance"), Duration.ofSeconds(5)),
+            new ProcessRuntime(folder.resolve("instance"), Duration.ofSeconds(5)).asStandIn(),
             Optional.empty());
     try (ClusterApi api = new ClusterApi(endpoint, "default", new AwsEnvironment(Map.of()))) {
       var _ = api.call("CreateCluster", Map.of("clusterName", "default"));

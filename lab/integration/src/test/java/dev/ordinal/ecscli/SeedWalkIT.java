@@ -2,6 +2,7 @@ package dev.ordinal.ecscli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
 import dev.ordinal.services.ServiceScheduler;
 import dev.ordinal.testbed.Ordinal;
@@ -115,6 +116,31 @@ class SeedWalkIT {
     assertThat(run("scale --size 1")).startsWith("0\n");
     assertThat(run("down --force")).isEqualTo("0\nDeleted cluster cluster=myCluster\n");
     assertThat(new FleetFolder(folder.resolve("home/myCluster")).isRun()).isFalse();
+  }
+
+  @Test
+  void aClusterWithRealMachinesGetsNoStandIns() throws IOException {
+    String endpoint = "http://127.0.0.1:" + manager.port();
+    EcsClient ecs = new EcsClient(manager.port());
+    ecs.call("CreateCluster", "{}");
+    ecs.call("RegisterContainerInstance", "{'totalResources': []}");
+    String target = " --cluster default --endpoint-url " + endpoint;
+
+    assertThat(run("up --size 1" + target)).startsWith("1\n").contains("has real machines");
+    assertThat(folder.resolve("home/default")).doesNotExist();
+    new FleetFolder(folder.resolve("home/default"))
+        .want(new FleetFolder.Wanted("default", endpoint, 1, "t2.micro"));
+    assertThat(run("scale --size 2" + target)).startsWith("1\n").contains("has real machines");
+    assertThat(ecs.call("ListContainerInstances", "{}").path("containerInstanceArns")).hasSize(1);
+  }
+
+  @Test
+  void norDoesOneWhoseServicesWaitForMachines() {
+    new EcsClient(manager.port()).call("CreateCluster", "{}");
+    run("configure --cluster default --endpoint-url http://127.0.0.1:" + manager.port());
+    assertThat(project("service create")).startsWith("0\n");
+
+    assertThat(run("up")).startsWith("1\n").contains("waiting for real machines");
   }
 
   @Test

@@ -157,7 +157,9 @@ record DockerVolumes(PayloadMessage.OfTask task) {
 
   /** Another source gives another name, because Docker cannot change a volume. */
   private static String name(String id, @Nullable FileSource source) {
-    return source == null ? "efs-" + id : "ordinal-%s-%s".formatted(id, source.fingerprint());
+    return source == null
+        ? FileSource.localVolume(id)
+        : "ordinal-%s-%s".formatted(id, source.fingerprint());
   }
 
   private static void create(String name, DockerVolume settings, Engine engine)

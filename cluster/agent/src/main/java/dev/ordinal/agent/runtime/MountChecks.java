@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
@@ -34,6 +35,9 @@ final class MountChecks {
   /** Why each source cannot be mounted, by its fingerprint; empty: it can. */
   private final SortedMap<String, Optional<String>> results = new TreeMap<>();
 
+  /** The folders of the local volumes whose files a source hides, by the volumes' names. */
+  private final Map<String, String> hidden = new ConcurrentHashMap<>();
+
   private record Check(Future<Optional<String>> result, long begunNanos) {}
 
   MountChecks(DockerRuntime runtime, Runnable onResult) {
@@ -45,6 +49,7 @@ final class MountChecks {
   void advance(Map<String, FileSource> fileSystems) {
     checks.keySet().retainAll(fileSystems.values());
     results.keySet().retainAll(fileSystems.values().stream().map(FileSource::fingerprint).toList());
+    hidden.keySet().retainAll(fileSystems.keySet().stream().map(FileSource::localVolume).toList());
     fileSystems.forEach((id, source) -> {
       Check check = checks.computeIfAbsent(source, _ -> begin(id, source));
       Duration age = Duration.ofNanos(System.nanoTime() - check.begunNanos());
@@ -69,17 +74,19 @@ final class MountChecks {
   }
 
   SortedMap<String, String> failed() {
-    return Maps.transformValues(
-        Maps.filterValues(results, Optional::isPresent), Optional::orElseThrow);
+    SortedMap<String, String> all = new TreeMap<>(hidden);
+    results.forEach((source, result) -> result.ifPresent(why -> all.put(source, why)));
+    return all;
   }
 
   private Check begin(String id, FileSource source) {
     FutureTask<Optional<String>> check =
-        new FutureTask<>(() ->
-            source.server() == null && runtime.isHere()
-                ? obstacle(Path.of(source.path()))
-                : new DockerTrial(runtime)
-                    .mount(DockerVolumes.provide(id, source, runtime.engine())));
+        new FutureTask<>(() -> {
+          noteHidden(FileSource.localVolume(id), source);
+          return source.server() == null && runtime.isHere()
+              ? obstacle(Path.of(source.path()))
+              : new DockerTrial(runtime).mount(DockerVolumes.provide(id, source, runtime.engine()));
+        });
     Thread.ofPlatform()
         .daemon()
         .name("mount check")
@@ -88,6 +95,17 @@ final class MountChecks {
           onResult.run();
         });
     return new Check(check, System.nanoTime());
+  }
+
+  private void noteHidden(String volume, FileSource source) throws InterruptedException {
+    Optional<String> folder =
+        runtime
+            .engine()
+            .tryFind("/volumes/" + Engine.escape(volume))
+            .map(found ->
+                found.at("/Options/device").asString(found.path("Mountpoint").asString("")))
+            .filter(path -> !path.equals(source.path()) && !path.equals(":" + source.path()));
+    hidden.compute(volume, (_, _) -> folder.orElse(null));
   }
 
   /** Why a task must not use this folder as a shared file system; empty: it may. */

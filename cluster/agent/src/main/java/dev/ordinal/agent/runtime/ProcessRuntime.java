@@ -5,20 +5,22 @@ import dev.ordinal.agent.output.PrivateFolders;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.protocol.PayloadMessage;
+import dev.ordinal.scheduler.chain.ImageNeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * Runs containers as child processes. Images are not used. A container without a command just waits
- * until it is stopped.
+ * Runs containers as child processes. Images are not used, so it refuses a container that needs its
+ * image, unless it is a stand-in. A container without a command then waits until it is stopped.
  *
  * <p>Processes share the machine's network. The variable {@code PORT_N} has the port to use in
  * place of the container's port N.
@@ -31,6 +33,7 @@ public final class ProcessRuntime implements ContainerRuntime {
   private final boolean hasGpus;
   private final ProcessTags tags;
   private final TaskFolders folders;
+  private volatile boolean isStandIn;
 
   /** The latest processes of the containers of unfinished tasks, by the container's folder. */
   private final ConcurrentMap<Path, ProcessFamily> running = new ConcurrentHashMap<>();
@@ -68,6 +71,16 @@ public final class ProcessRuntime implements ContainerRuntime {
     closeOldFolders(folder);
   }
 
+  /** Makes it run every container, for a trial on one machine. Call it before its agent starts. */
+  public ProcessRuntime asStandIn() {
+    isStandIn = true;
+    return this;
+  }
+
+  boolean isStandIn() {
+    return isStandIn;
+  }
+
   /** Agents up to 0.4.0 let all users read the folders of containers. */
   private static void closeOldFolders(Path folder) {
     for (Path task : PrivateFolders.subfolders(folder)) {
@@ -89,7 +102,11 @@ public final class ProcessRuntime implements ContainerRuntime {
 
   @Override
   public List<Attribute> capabilities() {
-    return Platform.withThisHost(Platform.ofThisMachine(Capabilities.ofProcesses()));
+    List<Attribute> own = new ArrayList<>(Capabilities.ofProcesses());
+    if (isStandIn) {
+      own.add(Attribute.of(ImageNeed.STAND_IN, null));
+    }
+    return Platform.withThisHost(Platform.ofThisMachine(own));
   }
 
   @Override

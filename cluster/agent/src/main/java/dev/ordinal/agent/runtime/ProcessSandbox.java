@@ -4,7 +4,9 @@ import dev.ordinal.agent.output.PrivateFolders;
 import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import dev.ordinal.agent.runtime.ProcessLauncher.Launched;
 import dev.ordinal.manager.model.Container.NetworkBinding;
+import dev.ordinal.manager.placement.ImageRules;
 import dev.ordinal.manager.protocol.PayloadMessage;
+import dev.ordinal.scheduler.chain.ImageNeed;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -56,6 +58,23 @@ final class ProcessSandbox implements TaskSandbox {
     return Optional.of(new VanishedContainer());
   }
 
+  /** A manager of an older release sends such a task. */
+  @Override
+  public Optional<String> pull(PayloadMessage.OfContainer container) throws StartFailed {
+    boolean hasCommand = !command(new ContainerSettings(task, container)).isEmpty();
+    if (!runtime.isStandIn()
+        && ImageRules.of(task.family(), container.image(), hasCommand) == ImageNeed.REQUIRED) {
+      throw StartFailed.here(
+          "the container needs its image %s, and this agent runs plain processes"
+              .formatted(container.image()));
+    }
+    return Optional.empty();
+  }
+
+  private static List<String> command(ContainerSettings settings) {
+    return Stream.concat(settings.entryPoint().stream(), settings.command().stream()).toList();
+  }
+
   /** Holds the lock, as a new process may ask for its own description at once. */
   @Override
   public synchronized RunningContainer start(PayloadMessage.OfContainer container)
@@ -87,8 +106,7 @@ final class ProcessSandbox implements TaskSandbox {
   private ProcessContainer launch(PayloadMessage.OfContainer container)
       throws StartFailed, InterruptedException {
     ContainerSettings settings = new ContainerSettings(task, container);
-    List<String> command =
-        Stream.concat(settings.entryPoint().stream(), settings.command().stream()).toList();
+    List<String> command = command(settings);
     try {
       Path home = PrivateFolders.create(Files.createDirectories(folder).resolve(container.name()));
       // The agent's files exist before the task can take their names.

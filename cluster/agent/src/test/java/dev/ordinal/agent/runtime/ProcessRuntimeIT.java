@@ -64,6 +64,20 @@ class ProcessRuntimeIT {
     return start(runtime, task("id", "{}", container(fields, command)));
   }
 
+  @Test
+  void onlyAStandInTakesAContainerThatNeedsItsImage() throws Exception {
+    PayloadMessage.OfTask job =
+        task("job", "{'family': 'image-0123456789abcdef'}", container("{}", "true"));
+    for (PayloadMessage.OfTask each : List.of(job, task("bare", "{}", container("{}")))) {
+      PayloadMessage.OfContainer main = each.containers().getFirst();
+      assertThatThrownBy(() -> runtime.sandbox(each).pull(main))
+          .hasMessageContaining("needs its image any");
+      try (ProcessRuntime standIn = new ProcessRuntime(folder, PATIENCE).asStandIn()) {
+        assertThat(standIn.sandbox(each).pull(main)).isEmpty();
+      }
+    }
+  }
+
   private List<String> output() throws IOException {
     Path file = folder.resolve("id/main/output");
     return Files.exists(file) ? Files.readAllLines(file) : List.of();

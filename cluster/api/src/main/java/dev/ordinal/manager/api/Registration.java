@@ -89,7 +89,7 @@ record Registration(ApiContext site) {
     List<Attribute> attributes = new ArrayList<>(identity.attributes());
     ApiRequest.orEmpty(asked.attributes())
         .forEach(attribute -> attributes.add(attribute.checked()));
-    ContainerInstance fresh =
+    ContainerInstance described =
         new ContainerInstance(
                 seen.arnFormat(site.realm()).instance(cluster, newId),
                 identity.instanceId(),
@@ -100,6 +100,9 @@ record Registration(ApiContext site) {
                 site.now(),
                 null)
             .withAttributes(attributes);
+    MixedCluster mixed = new MixedCluster(site, cluster);
+    ContainerInstance fresh =
+        mixed.marked(described, known(seen, cluster, asked.containerInstanceArn()));
     for (String resource : List.of(Resource.CPU, Resource.MEMORY)) {
       long amount = fresh.registered(resource);
       if (amount < 0 || amount > Integer.MAX_VALUE) {
@@ -119,6 +122,7 @@ record Registration(ApiContext site) {
               AgentKeys.bind(request.rights(), draft, cluster, stored);
               return stored;
             }));
+    mixed.markAll();
     Catalog now = site.store().latest();
     return new InstanceCalls.One(
         DescribedInstance.of(now.instanceState(cluster, id).orElseThrow(), now, List.of("TAGS")));
@@ -177,15 +181,19 @@ record Registration(ApiContext site) {
    */
   private static Optional<String> known(Draft draft, String cluster, Register asked) {
     String arn = Strings.nullToEmpty(asked.containerInstanceArn());
-    Optional<String> known =
-        Optional.of(Realm.name(Realm.Kind.CONTAINER_INSTANCE, arn))
-            .filter(_ -> Realm.mayBeIn(cluster, Realm.Kind.CONTAINER_INSTANCE, arn))
-            .filter(id -> draft.registered(cluster, id).isPresent());
+    Optional<String> known = known(draft, cluster, arn);
     if (known.isEmpty() && !arn.isEmpty() && asked.clientToken() != null) {
       throw EcsException.client(
           "Container instance %s is inactive. Delete the agent's data to register it anew.", arn);
     }
     return known;
+  }
+
+  private static Optional<String> known(Catalog seen, String cluster, @Nullable String named) {
+    String arn = Strings.nullToEmpty(named);
+    return Optional.of(Realm.name(Realm.Kind.CONTAINER_INSTANCE, arn))
+        .filter(_ -> Realm.mayBeIn(cluster, Realm.Kind.CONTAINER_INSTANCE, arn))
+        .filter(id -> seen.registered(cluster, id).isPresent());
   }
 
   /**

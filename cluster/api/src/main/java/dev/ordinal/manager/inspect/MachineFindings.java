@@ -15,6 +15,7 @@ import dev.ordinal.manager.network.FileSource;
 import dev.ordinal.manager.network.MachineReport;
 import dev.ordinal.manager.network.PathFault;
 import dev.ordinal.manager.network.Provided;
+import dev.ordinal.scheduler.chain.ImageNeed;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -108,7 +109,9 @@ public record MachineFindings(Catalog catalog, String cluster) {
   public List<String> aboutFileSystem(String id) {
     FileSource source = FeatureRows.of(catalog, cluster).fileSystems().get(id);
     if (source == null) {
-      return machines().size() > 1 ? List.of(ClusterFeatures.warning(id)) : List.of();
+      return machines().stream().allMatch(each -> each.instance().has(ImageNeed.STAND_IN))
+          ? List.of()
+          : List.of(ClusterFeatures.warning(id));
     }
     return machines().stream()
         .flatMap(machine ->
@@ -116,6 +119,19 @@ public record MachineFindings(Catalog catalog, String cluster) {
                 .map(why ->
                     "Instance %s cannot provide the file system %s: %s."
                         .formatted(name(machine.id()), id, why)))
+        .toList();
+  }
+
+  /** Describes the machines that keep files which new tasks of a file system do not see. */
+  public List<String> aboutLocalFiles(String id) {
+    String volume = FileSource.localVolume(id);
+    return machines().stream()
+        .flatMap(machine ->
+            Stream.ofNullable(report(machine).failedMounts().get(volume))
+                .map(folder ->
+                    ("Instance %s has files of %s in %s, which new tasks do not see. Copy them to"
+                            + " the file system, and run 'docker volume rm %s' there.")
+                        .formatted(name(machine.id()), id, folder, volume)))
         .toList();
   }
 
@@ -133,7 +149,10 @@ public record MachineFindings(Catalog catalog, String cluster) {
         .flatMap(arn -> catalog.definition(arn).stream())
         .flatMap(Provided::fileSystemsOf)
         .distinct()
-        .forEach(id -> sentences.addAll(aboutFileSystem(id)));
+        .forEach(id -> {
+          sentences.addAll(aboutLocalFiles(id));
+          sentences.addAll(aboutFileSystem(id));
+        });
     if (sentences.size() > SENTENCES_MAX) {
       sentences.subList(SENTENCES_MAX, sentences.size()).clear();
       sentences.add("'ordinal cluster network' and 'ordinal cluster file-system' show more.");

@@ -31,14 +31,18 @@ record TaskPorts(Task task, List<ContainerDefinition> containers, Optional<Strin
       named.putIfAbsent(Target.portName(balancer), numbers.getLast());
     }
     for (ServiceRevision.Registry registry : revision.serviceRegistries()) {
-      Optional.ofNullable(registry.containerPort())
-          .or(() -> Optional.ofNullable(registry.port()))
-          .or(() -> firstPort(registry.containerName()))
-          .ifPresent(numbers::add);
+      portOf(registry).ifPresent(numbers::add);
     }
     numbers.forEach(number -> named.putIfAbsent(number.toString(), number));
     return address.map(
         own -> new Target(task.id(), own, numbers.isEmpty() ? 0 : numbers.getFirst(), null, named));
+  }
+
+  /** Returns the container port that a registry lists. */
+  Optional<Integer> portOf(ServiceRevision.Registry registry) {
+    return Optional.ofNullable(registry.containerPort())
+        .or(() -> Optional.ofNullable(registry.port()))
+        .or(() -> firstPort(registry.containerName()));
   }
 
   private Optional<Integer> firstPort(@Nullable String container) {

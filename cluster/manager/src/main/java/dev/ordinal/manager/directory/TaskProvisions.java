@@ -15,13 +15,16 @@ import dev.ordinal.manager.network.DeploymentFeatures;
 import dev.ordinal.manager.network.FileSource;
 import dev.ordinal.manager.network.Provided;
 import dev.ordinal.manager.network.Provisions;
+import dev.ordinal.manager.placement.ImageRules;
+import dev.ordinal.manager.waiting.WaitWords;
+import dev.ordinal.scheduler.chain.ImageNeed;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the {@link Provisions} of a task. A running task is never withheld. */
 public record TaskProvisions(ClusterStore store, Task task, TaskDefinition definition) {
@@ -33,6 +36,9 @@ public record TaskProvisions(ClusterStore store, Task task, TaskDefinition defin
     SortedMap<String, FileSource> fileSystems =
         new TreeMap<>(FeatureRows.of(seen, task.clusterName()).fileSystems());
     fileSystems.keySet().retainAll(Provided.fileSystemsOf(definition).toList());
+    if (!task.isRunning()) {
+      refuseMisplaced(seen, instance);
+    }
     if (!instance.has(Capabilities.DIRECTORY)) {
       if (!fileSystems.isEmpty() && !task.isRunning() && instance.has(Capabilities.TASK_NETWORK)) {
         throw Withheld.because(
@@ -53,7 +59,7 @@ public record TaskProvisions(ClusterStore store, Task task, TaskDefinition defin
         "none".equals(definition.networkMode()) ? null : leases.network(task).orElse(null);
     if (network == null) {
       refuseOutsideNetwork(seen, features);
-      return new Provisions(null, null, null, fileSystems, digests);
+      return new Provisions(null, null, published(seen, service, false), fileSystems, digests);
     }
     String address = definition.isAwsvpc() ? leases.address(task, network).orElse(null) : null;
     return new Provisions(
@@ -62,9 +68,24 @@ public record TaskProvisions(ClusterStore store, Task task, TaskDefinition defin
             .number(task, instance)
             .map(network.range()::address)
             .orElse(network.plainResolver()),
-        address == null || network.publishesAll() ? null : balancedPorts(seen, service),
+        published(seen, service, address != null),
         fileSystems,
         digests);
+  }
+
+  /** A scheduler may be of an older release, or may have decided before the cluster changed. */
+  private void refuseMisplaced(Catalog seen, ContainerInstance instance) throws Withheld {
+    ImageNeed image = ImageRules.of(definition);
+    if (!image.isMetBy(Capabilities.runsContainers(instance), instance::has)) {
+      throw Withheld.because("the instance lacks " + WaitWords.attribute(image.lack()));
+    }
+    List<String> unmapped = FeatureRows.of(seen, task.clusterName()).unmapped(definition);
+    if (!unmapped.isEmpty()
+        && instance.has(Capabilities.TASK_NETWORK)
+        && !instance.has(ImageNeed.STAND_IN)) {
+      throw Withheld.because(
+          "the instance lacks " + WaitWords.attribute(Provided.fileSystem(unmapped.getFirst())));
+    }
   }
 
   /** A task can be placed before its machine fails to join. It must not start outside. */
@@ -85,11 +106,20 @@ public record TaskProvisions(ClusterStore store, Task task, TaskDefinition defin
     return group.matches() ? seen.service(task.clusterName(), group.group(1)) : Optional.empty();
   }
 
-  private List<Integer> balancedPorts(Catalog seen, Optional<Service> service) {
-    return service.stream()
-        .flatMap(each ->
-            ServiceRecords.joined(seen, each).revisionOf(task).template().loadBalancers().stream())
-        .flatMap(balancer -> Stream.ofNullable(balancer.containerPort()))
-        .toList();
+  /** Returns the container ports that get a host port; null: all mapped ones. */
+  private @Nullable List<Integer> published(
+      Catalog seen, Optional<Service> service, boolean hasAddress) {
+    if (!definition.isAwsvpc()
+        || FeatureRows.network(seen, task.clusterName())
+            .filter(ClusterNetwork::publishesAll)
+            .isPresent()) {
+      return null;
+    }
+    return new PublicPorts(
+            task,
+            definition,
+            service.map(each -> ServiceRecords.joined(seen, each).revisionOf(task).template()))
+        .find(hasAddress)
+        .orElse(null);
   }
 }

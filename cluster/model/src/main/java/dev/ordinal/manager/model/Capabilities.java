@@ -1,6 +1,7 @@
 package dev.ordinal.manager.model;
 
 import dev.ordinal.common.Internal;
+import dev.ordinal.scheduler.chain.ImageNeed;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -33,7 +34,7 @@ public final class Capabilities {
    * The network mode {@code awsvpc} without a network interface of EC2. Only Ordinal's agent has
    * it: Amazon's would wait for such an interface.
    */
-  public static final String TASK_NETWORK = NEW + "ordinal.task-network";
+  public static final String TASK_NETWORK = ImageNeed.OWN_AGENT;
 
   /** {@code repositoryCredentials} in the payload. Amazon's agent would ask Amazon for them. */
   public static final String REGISTRY_CREDENTIALS = NEW + "ordinal.registry-credentials";
@@ -91,6 +92,12 @@ public final class Capabilities {
   /** Whether an instance uses {@code repositoryCredentials} to pull images. */
   public static boolean logsIn(ContainerInstance instance) {
     return instance.has(REGISTRY_CREDENTIALS) && runsContainers(instance);
+  }
+
+  /** Whether an instance is known to run its tasks as plain processes. */
+  @Internal
+  public static boolean runsProcesses(ContainerInstance instance) {
+    return instance.has(TASK_NETWORK) && !runsContainers(instance);
   }
 
   public static String logDriver(String driver) {

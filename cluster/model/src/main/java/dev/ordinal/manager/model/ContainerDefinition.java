@@ -332,6 +332,14 @@ public record ContainerDefinition(
     return with(other, portMappings);
   }
 
+  /** An override counts here only if it changes whether there is a command, as placement asks. */
+  private @Nullable List<String> commandWith(Task.Overrides.OfContainer other) {
+    List<String> given = other.command();
+    return given != null && given.isEmpty() != (command == null || command.isEmpty())
+        ? given
+        : command;
+  }
+
   private ContainerDefinition with(Task.Overrides.OfContainer other, List<PortMapping> ports) {
     return new ContainerDefinition(
         name,
@@ -343,7 +351,7 @@ public record ContainerDefinition(
         ports,
         essential,
         entryPoint,
-        command,
+        commandWith(other),
         environment,
         mountPoints,
         volumesFrom,

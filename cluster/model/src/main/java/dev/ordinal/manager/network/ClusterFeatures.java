@@ -65,9 +65,9 @@ public record ClusterFeatures(
 
   /** Returns the warning about one of these. */
   public static String warning(String id) {
-    return ("The file system %s has no source, so each instance has its own volume,"
-            + " which starts empty."
-            + " Share it with 'ordinal cluster file-system %1$s --nfs SERVER:/PATH'.")
-        .formatted(id);
+    return ("The file system %s has no source, so tasks that mount it cannot start. Give it one"
+            + " with 'ordinal cluster file-system %1$s --nfs SERVER:/PATH', or with --path. What"
+            + " earlier tasks wrote is in the Docker volume %s of their machines.")
+        .formatted(id, FileSource.localVolume(id));
   }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param port the UDP port of VXLAN
  * @param mtu of the tunnel; 0: each machine derives it from its interface
- * @param publishesAll whether {@code awsvpc} tasks also publish ports without a load balancer
+ * @param publishesAll whether {@code awsvpc} tasks also publish their private ports
  * @param closedAt when it was turned off. It stays until the tasks from before have ended
  */
 public record ClusterNetwork(
@@ -81,7 +81,7 @@ public record ClusterNetwork(
   }
 
   public static ClusterNetwork in(Cidr range) {
-    return new ClusterNetwork(range, PORT, 0, true, null);
+    return new ClusterNetwork(range, PORT, 0, false, null);
   }
 
   /** Returns a range that overlaps none of {@code taken}, if there is one. */

@@ -31,6 +31,11 @@ public record FileSource(@Nullable String server, String path, String options) {
     return new FileSource(null, path, "");
   }
 
+  /** Returns the Docker volume in which tasks of 0.9.0 and before kept files without a source. */
+  public static String localVolume(String id) {
+    return "efs-" + id;
+  }
+
   /** Reads {@code SERVER:/PATH}. */
   public static FileSource nfs(String export, String options) {
     Matcher parts = EXPORT.matcher(export);

@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param problem why its part of the network is not as it should be
  * @param brokenPaths by the ID of the instance that they lead to
  * @param mounts the fingerprints of the sources that it can mount
- * @param failedMounts why it cannot mount the others, by their fingerprints
+ * @param failedMounts why it cannot mount the others, by their fingerprints; and under the name of
+ *     a {@linkplain FileSource#localVolume local volume}, where the files are that a source now
+ *     hides
  */
 public record MachineReport(
     @Nullable Cidr subnet,

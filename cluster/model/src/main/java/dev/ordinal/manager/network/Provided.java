@@ -4,24 +4,24 @@ import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.scheduler.chain.Instance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
  * The attributes that say whether an instance provides its cluster's network and file systems.
- * Managers set them. A task needs the value {@code ready} only where the attribute exists, so it
- * runs anywhere in a cluster without these features.
+ * Managers set them, and a task needs the value {@code ready}. In a cluster without a network, it
+ * runs anywhere. For a file system without a source, it waits.
  */
 public final class Provided {
   public static final String NETWORK = "ecs.ordinal.network";
-  private static final String FILE_SYSTEM = "ecs.ordinal.file-system.";
   private static final String READY = "ready";
 
   private Provided() {}
 
   public static String fileSystem(String id) {
-    return FILE_SYSTEM + id;
+    return Instance.FILE_SYSTEM + id;
   }
 
   /** Returns the attribute in the form that a task's need has. */
@@ -77,7 +77,7 @@ public final class Provided {
     List<String> former =
         instance.attributes().stream()
             .map(Attribute::name)
-            .filter(name -> name.equals(NETWORK) || name.startsWith(FILE_SYSTEM))
+            .filter(name -> name.equals(NETWORK) || name.startsWith(Instance.FILE_SYSTEM))
             .toList();
     return former.size() == marks.size() && instance.attributes().containsAll(marks)
         ? instance

@@ -73,7 +73,8 @@ public final class Needs {
                 RequiredAttributes.ofPlatform(definition),
                 Stream.of(Provided.NETWORK)
                     .filter(_ -> definition.isAwsvpc())
-                    .map(Provided::required))
+                    .map(Provided::required),
+                Stream.of(ImageRules.of(definition).attribute()))
             .toList());
   }
 

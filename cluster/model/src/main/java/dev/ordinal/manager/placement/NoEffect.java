@@ -82,8 +82,7 @@ public final class NoEffect {
     var efs = volume.efsVolumeConfiguration();
     if (efs != null && Provided.by(instance, Provided.fileSystem(efs.fileSystemId()))) {
       add("efsVolumeConfiguration.transitEncryption", "ENABLED".equals(efs.transitEncryption()));
-    } else if (!mounts || instance.has(Capabilities.TASK_NETWORK)) {
-      // Ordinal's agent uses a volume of its instance in place of the file system.
+    } else if (!mounts) {
       add("efsVolumeConfiguration", efs);
     }
     var docker = volume.dockerVolumeConfiguration();

@@ -6,6 +6,7 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Resource;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Gpu;
+import dev.ordinal.scheduler.chain.ImageNeed;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Obstacle;
@@ -160,11 +161,28 @@ public final class WaitWords {
           case MEMORY ->
               "the task needs %d MiB, and at most %d MiB are free".formatted(needed, free);
           case GPU -> gpuShortage(needed, free);
-          case ATTRIBUTE, PORTS -> String.join(", ", rejection.names());
+          case ATTRIBUTE ->
+              String.join(", ", rejection.names().stream().map(WaitWords::attribute).toList());
+          case PORTS -> String.join(", ", rejection.names());
           case MEMBER_OF -> String.join("; ", rejection.names());
           case INACTIVE, AGENT, DISTINCT_INSTANCE -> "";
         };
     return label(rejection.obstacle()) + (detail.isEmpty() ? "" : ": " + detail);
+  }
+
+  /** The name of a missing attribute, with its meaning if the user cannot set it. */
+  public static String attribute(String name) {
+    if (name.equals(ImageNeed.RUNS_IMAGES)) {
+      return name
+          + " (the task needs its image, so it needs an agent with --docker;"
+          + " a command for the host takes the image 'none')";
+    } else if (name.equals(ImageNeed.RUNS_PROCESSES)) {
+      return name + " (the image 'none' needs an agent with --processes)";
+    } else if (name.startsWith(Instance.FILE_SYSTEM) && !name.contains("=")) {
+      return "%s (the file system %s has no source; give it one with 'ordinal cluster file-system')"
+          .formatted(name, name.substring(Instance.FILE_SYSTEM.length()));
+    }
+    return name;
   }
 
   private static String gpuShortage(long needed, long free) {

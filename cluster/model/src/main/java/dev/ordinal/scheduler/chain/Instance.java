@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +30,9 @@ public record Instance(
     implements Subject {
   /** A task may require this like an attribute. Every instance that runs containers meets it. */
   @Internal public static final String CONTAINERS = "ordinal.runs-containers";
+
+  /** Followed by an ID, this names the attribute that says whether a file system is mounted. */
+  @Internal public static final String FILE_SYSTEM = "ecs.ordinal.file-system.";
 
   public Instance {
     // An immutable map is not copied again, so all versions of an instance share their attributes.
@@ -157,23 +159,42 @@ public record Instance(
 
   /** The attributes that a task with this need requires and that it does not have. */
   public List<String> lacks(Need need) {
-    List<String> ofContainers = agent.runsContainers() ? need.containerAttributes() : List.of();
-    Stream<String> model =
-        hasModelFor(need)
-            ? Stream.empty()
-            : Stream.of(Gpu.MODEL + "=" + String.join("|", need.gpu().models()));
-    return Stream.concat(
-            Stream.concat(need.attributes().stream(), ofContainers.stream())
-                .filter(attribute -> !meets(attribute)),
-            model)
-        .toList();
+    List<String> missing = new ArrayList<>();
+    for (String attribute : need.attributes()) {
+      if (lacksSource(attribute)) {
+        missing.add(attribute.replaceFirst("=.*", ""));
+      } else if (!meets(attribute)) {
+        missing.add(attribute);
+      }
+    }
+    for (String attribute : need.containerAttributes()) {
+      ImageNeed image = ImageNeed.of(attribute);
+      if (image != null && !image.isMetBy(agent.runsContainers(), attributes::containsKey)) {
+        missing.add(image.lack());
+      } else if (image == null && agent.runsContainers() && !meets(attribute)) {
+        missing.add(attribute);
+      }
+    }
+    if (!hasModelFor(need)) {
+      missing.add(Gpu.MODEL + "=" + String.join("|", need.gpu().models()));
+    }
+    return missing.isEmpty() ? List.of() : List.copyOf(missing);
   }
 
   /** Whether it {@link #lacks} nothing. */
   boolean hasAttributesFor(Need need) {
-    return (need.attributes().isEmpty() && need.containerAttributes().isEmpty())
-        ? hasModelFor(need)
-        : lacks(need).isEmpty();
+    return lacks(need).isEmpty();
+  }
+
+  /**
+   * Whether this is a file system for which the cluster has no source. Amazon's agent mounts EFS
+   * itself, and a stand-in has no volumes at all.
+   */
+  private boolean lacksSource(String attribute) {
+    return attribute.startsWith(FILE_SYSTEM)
+        && attributes.containsKey(ImageNeed.OWN_AGENT)
+        && !attributes.containsKey(ImageNeed.STAND_IN)
+        && !attributes.containsKey(attribute.replaceFirst("=.*", ""));
   }
 
   private boolean hasModelFor(Need need) {

@@ -10,7 +10,8 @@ import java.util.List;
  * @param ports those it asked for by number
  * @param attributes that the instance must have, of any value; {@code NAME=VALUE} is as below
  * @param containerAttributes that the instance must have only if it runs containers; {@code
- *     NAME=VALUE}: if it has that attribute, then with this value
+ *     NAME=VALUE}: if it has that attribute, then with this value. One entry may instead say
+ *     whether the task needs its image. {@link Instance#lacks} applies all these rules
  */
 public record Need(
     long cpu,

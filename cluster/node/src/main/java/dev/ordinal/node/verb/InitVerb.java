@@ -95,7 +95,9 @@ public final class InitVerb implements Callable<Integer> {
   @Mixin private BackupOptions backup = new BackupOptions();
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(paramLabel = "AGENT-OPTION", description = "Options of the agent, such as --docker.")
+  @Parameters(
+      paramLabel = "AGENT-OPTION",
+      description = "After '--': options of the agent. It needs --docker or --processes.")
   private List<String> agentOptions = List.of();
 
   @Override

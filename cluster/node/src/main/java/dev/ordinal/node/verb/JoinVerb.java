@@ -35,7 +35,7 @@ public final class JoinVerb implements Callable<Integer> {
   @Parameters(
       index = "1..*",
       paramLabel = "AGENT-OPTION",
-      description = "After '--': options of the agent, such as --docker.")
+      description = "After '--': options of the agent. It needs --docker or --processes.")
   private List<String> agentOptions = List.of();
 
   @Option(

@@ -100,10 +100,8 @@ final class MachineOptions {
     AgentOptions options = AgentOptions.parse(agentOptions);
     options.checkGpus();
     options.warnings().forEach(System.err::println);
-    if (runsTasks && !options.usesDocker()) {
-      System.err.printf(
-          "warning: without '-- --docker', tasks run as plain processes of the user %s%n",
-          System.getProperty("user.name"));
+    if (runsTasks && former.filter(MachineOptions::runsProcesses).isEmpty()) {
+      options.requireRuntime(givenToAgent.isEmpty() ? "-- " : "");
     }
     Networking networking =
         network.over(former.map(NodeSettings::networking).orElse(Networking.PLAIN), followsRoute);
@@ -117,6 +115,10 @@ final class MachineOptions {
       new NodeService(folder().dir()).dropRoot();
     }
     return new Setup(folder(), applicant);
+  }
+
+  private static boolean runsProcesses(NodeSettings node) {
+    return node.agent() && !AgentOptions.parse(node.agentOptions()).usesDocker();
   }
 
   private static int number(String port) {

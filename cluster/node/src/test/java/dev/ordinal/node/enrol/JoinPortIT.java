@@ -314,7 +314,7 @@ class JoinPortIT {
         other,
         "--address=127.0.0.1 --name=b --cluster=shop --region=r --account=1 --tls-name=api"
             + " --listen=127.0.0.1 --certificate-life=1d --store-profile=LARGE --agent"
-            + " --port=%s -- --cpu 512".formatted(ports));
+            + " --port=%s -- --docker --cpu 512".formatted(ports));
     NodeSettings first = new NodeFolder(other).settings();
 
     init(other, "--address=127.0.0.1");
@@ -322,6 +322,15 @@ class JoinPortIT {
     assertThat(new NodeFolder(other).settings()).isEqualTo(first);
     assertThatThrownBy(() -> init(other, "--address=127.0.0.1 --cluster=default"))
         .hasMessageContaining("other options");
+    assertThatThrownBy(() -> init(other, "--address=127.0.0.1 -- --cpu 256"))
+        .hasMessageContaining("add '--docker'");
+  }
+
+  @Test
+  void aNewAgentMustBeToldHowItRunsTasks(@TempDir Path other) {
+    assertThatThrownBy(() -> init(other, "--address=127.0.0.1 --name=b --agent"))
+        .hasMessageContainingAll("'-- --docker'", "'-- --processes'");
+    assertThat(other).isEmptyDirectory();
   }
 
   @Test

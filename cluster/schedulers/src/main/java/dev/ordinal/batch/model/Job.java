@@ -3,6 +3,7 @@ package dev.ordinal.batch.model;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.ordinal.common.Internal;
 import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
@@ -244,17 +245,19 @@ public record Job(
   /** The same with more {@code variables}, unless the job sets them itself. */
   public Task.Overrides overrides(
       int number, TaskDefinition definition, Map<String, String> variables) {
-    Optional<BatchDetails.Nodes> node =
-        Optional.ofNullable(request.optionsOrNone().batch()).flatMap(batch -> batch.ofRank(number));
     SortedMap<String, String> more = new TreeMap<>(variables);
-    node.ifPresent(own -> more.putAll(own.environment()));
-    return request
-        .settingsOrNone()
-        .overrides(
-            definition,
-            node.map(BatchDetails.Nodes::command).orElse(request.command()),
-            name,
-            number,
-            more);
+    node(number).ifPresent(own -> more.putAll(own.environment()));
+    return request.settingsOrNone().overrides(definition, commandOf(number), name, number, more);
+  }
+
+  /** The command of a task; empty: as defined. */
+  @Internal
+  public List<String> commandOf(int number) {
+    return node(number).map(BatchDetails.Nodes::command).orElse(request.command());
+  }
+
+  private Optional<BatchDetails.Nodes> node(int number) {
+    return Optional.ofNullable(request.optionsOrNone().batch())
+        .flatMap(batch -> batch.ofRank(number));
   }
 }

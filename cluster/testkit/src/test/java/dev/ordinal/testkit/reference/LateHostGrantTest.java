@@ -9,6 +9,7 @@ import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.ResourceName;
 import dev.ordinal.manager.timers.HostGrants;
+import dev.ordinal.scheduler.chain.ImageNeed;
 import dev.ordinal.testkit.InstanceSpec;
 import dev.ordinal.testkit.SimulatedCluster;
 import dev.ordinal.testkit.SimulatedInstance;
@@ -31,7 +32,8 @@ class LateHostGrantTest {
 
   @BeforeEach
   void addMachineAndTeams() {
-    SimulatedInstance instance = cluster.addInstance(InstanceSpec.of(2_048, 4_096));
+    SimulatedInstance instance =
+        cluster.addInstance(InstanceSpec.of(2_048, 4_096).withAttribute(ImageNeed.STAND_IN, ""));
     product
         .ecs(
             "DeleteAttributes",

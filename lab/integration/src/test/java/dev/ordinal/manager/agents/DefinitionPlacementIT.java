@@ -31,6 +31,7 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskRequest;
+import dev.ordinal.manager.network.Provided;
 import dev.ordinal.manager.network.Provisions;
 import dev.ordinal.manager.placement.PlacementRules;
 import dev.ordinal.manager.secrets.SecretReader;
@@ -39,6 +40,7 @@ import dev.ordinal.manager.testing.FullDefinition;
 import dev.ordinal.manager.testing.TestManager;
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.Gpu;
+import dev.ordinal.scheduler.chain.ImageNeed;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Strategy;
 import java.nio.file.Path;
@@ -163,7 +165,8 @@ class DefinitionPlacementIT {
     register(
         "processes",
         "'memory': '8'",
-        "'user': 'a', 'hostname': 'h', 'logConfiguration': {'logDriver': 'awslogs'}");
+        "'command': ['true'], 'user': 'a', 'hostname': 'h',"
+            + " 'logConfiguration': {'logDriver': 'awslogs'}");
     assertThat(run("processes", 1).at("/tasks/0/attributes"))
         .hasToString(
             "[{\"name\":\"ordinal.no-effect\","
@@ -203,8 +206,12 @@ class DefinitionPlacementIT {
   }
 
   @Test
-  void processesNeedNeitherVolumeDriversNorAnArchitecture() {
-    cluster("laptop", Capabilities.ofProcesses(), Capabilities.architecture("aarch64"));
+  void standInsNeedNeitherVolumeDriversNorAnArchitecture() {
+    cluster(
+        "laptop",
+        Capabilities.ofProcesses(),
+        Capabilities.architecture("aarch64"),
+        Attribute.of(ImageNeed.STAND_IN, null));
     register(
         "laptop",
         "'cpu': '256', 'runtimePlatform': {'cpuArchitecture': 'X86_64'}, "
@@ -216,14 +223,13 @@ class DefinitionPlacementIT {
   }
 
   @Test
-  void dockerNamesALocalEfsVolumeAndSwapWithoutAMemoryLimit() {
+  void dockerNamesSwapWithoutAMemoryLimit() {
     cluster("swap", Capabilities.ofDocker());
     register(
         "swap",
-        LASTING.formatted("local"),
+        "'networkMode': 'bridge'",
         "'memoryReservation': 8, 'linuxParameters': {'maxSwap': 8, 'swappiness': 1}");
-    assertThat(noEffect("swap"))
-        .isEqualTo("efsVolumeConfiguration, linuxParameters.maxSwap, linuxParameters.swappiness");
+    assertThat(noEffect("swap")).isEqualTo("linuxParameters.maxSwap, linuxParameters.swappiness");
   }
 
   @Test
@@ -464,6 +470,10 @@ class DefinitionPlacementIT {
   @Test
   void thePayloadHasTheFormThatAmazonsAgentReads() {
     String id = cluster("full", Capabilities.ofDocker());
+    ecs.call(
+        "PutAttributes",
+        "{'cluster': 'full', 'attributes': [{'name': '%s', 'value': 'ready', 'targetId': '%s'}]}"
+            .formatted(Provided.fileSystem("fs-1"), id));
     ecs.call("RegisterTaskDefinition", FullDefinition.text());
     run("full", 1);
     Task task = store.current().tasksOn("full", id).getFirst().value();

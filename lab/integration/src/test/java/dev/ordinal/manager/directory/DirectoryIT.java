@@ -248,10 +248,42 @@ class DirectoryIT {
         machines, whole, others.getFirst().changes.element().length());
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          network               | DISABLED | 'tags': []                                     | false
+          network               | DISABLED | 'serviceRegistries': [{'registryArn': 'r'}]    | false
+          network               | DISABLED | BALANCER                                       | true
+          network               | ENABLED  | 'tags': []                                     | true
+          network --publish all | DISABLED | 'tags': []                                     | true
+          network off           | DISABLED | 'tags': []                                     | false
+          network off           | DISABLED | 'serviceRegistries': [{'registryArn': 'r'}]    | true
+          network               | DISABLED | RunTask                                        | false
+          network               | ENABLED  | RunTask                                        | true
+          """)
+  void aPrivatePortIsNotPublished(String setting, String publicIp, String more, boolean published) {
+    ScriptedAgent agent = join(1);
+    verb(setting);
+    String vpc =
+        "'networkConfiguration': {'awsvpcConfiguration': {'assignPublicIp': '%s'}}"
+            .formatted(publicIp);
+    String balancer =
+        "'loadBalancers': [{'targetGroupArn': 'g', 'containerName': 'c', 'containerPort': 8080}]";
+    if (more.equals("RunTask")) {
+      ecs.run("{'taskDefinition': 'web', %s}".formatted(vpc));
+    } else {
+      ecs.call("CreateService", service("web", 1, vpc + ", " + more.replace("BALANCER", balancer)));
+    }
+
+    assertThat(task(agent, 0).provisions().publishes(8080)).isEqualTo(published);
+  }
+
   @Test
   void aTaskKeepsItsAddressAtAnotherManagerAndItsSuccessorGetsANewOne() {
     ScriptedAgent agent = join(1);
-    verb("network --publish balancers");
     ecs.call(
         "CreateService",
         service(
@@ -359,7 +391,7 @@ class DirectoryIT {
   }
 
   @Test
-  void aFileSystemWarnsWithoutASourceAndThenKeepsTasksToMachinesThatHaveIt() {
+  void aTaskWaitsForTheSourceOfItsFileSystemAndThenForAMachineThatHasIt() {
     String volume =
         "'volumes': [{'name': 'v', 'efsVolumeConfiguration': {'fileSystemId': 'fs-1'}}],";
     ScriptedAgent with = join(1);
@@ -367,24 +399,30 @@ class DirectoryIT {
     assertThat(define("", volume).at("/ordinalWarnings/0").asString())
         .contains("fs-1 has no source");
     ecs.call("CreateService", service("web", 2, ""));
+    assertThat(ecs.call("RunTask", "{'taskDefinition': 'web'}").at("/failures/0/detail").asString())
+        .contains("fs-1 has no source");
     await()
-        .until(() ->
-            ecs.call("DescribeServices", "{'services': ['web']}")
-                .toString()
-                .contains("does not see the files"));
-    assertThat(List.of(task(with, 0), task(without, 0)))
-        .allMatch(each -> each.provisions().fileSystems().isEmpty());
+        .untilAsserted(() ->
+            assertThat(verb("why web --tail 0"))
+                .contains("ecs.ordinal.file-system.fs-1", "fs-1 has no source", "volume efs-fs-1"));
+    assertThat(store.current().tasks("default", "service:web")).isEmpty();
 
     verb("file-system fs-1 --path /mnt/one");
     assertThat(define("", volume).has("ordinalWarnings")).isFalse();
-    ecs.call("UpdateService", "{'service': 'web', 'desiredCount': 4}");
-    report(with, Map.of(), FileSource.mounted("/mnt/one").fingerprint());
+    FileSource source = FileSource.mounted("/mnt/one");
+    var hidden = new TreeMap<>(Map.of("efs-fs-1", "/docker/old"));
+    with.report(
+        new MachineReport(
+            subnet(with), null, new TreeMap<>(), List.of(source.fingerprint()), hidden));
 
-    assertThat(task(with, 2).provisions().fileSystems())
-        .containsValue(FileSource.mounted("/mnt/one"));
-    assertThat(without.tasks).hasSize(1);
-    assertThat(verb("why web --tail 0"))
-        .contains("(192.168.0.2) cannot provide the file system fs-1");
+    assertThat(List.of(task(with, 0), task(with, 1)))
+        .allMatch(each -> each.provisions().fileSystems().containsValue(source));
+    assertThat(without.tasks).isEmpty();
+    assertThat(List.of(verb("why web --tail 0"), verb("file-system")))
+        .allSatisfy(text ->
+            assertThat(text)
+                .contains("(192.168.0.2) cannot provide the file system fs-1")
+                .contains("(192.168.0.1) has files of fs-1 in /docker/old"));
   }
 
   @Test

@@ -256,7 +256,7 @@ class CommandFaultsIT {
   void anAgentTriesEveryAddressToo(@TempDir Path data) throws Exception {
     EcsClient ecs = new EcsClient(manager.port());
     ecs.call("CreateCluster", "{'clusterName': 'agents'}");
-    String options = "--cluster agents --data " + data + " --manager http://all.test:";
+    String options = "--processes --cluster agents --data " + data + " --manager http://all.test:";
     Process agent =
         program(AgentMain.class, options + manager.port(), firstAddressDown())
             .redirectErrorStream(true)
