@@ -1,15 +1,31 @@
 package dev.ordinal.client;
 
+import com.google.protobuf.ByteString;
+import dev.ordinal.proto.store.v1.KeyTrace;
 import dev.ordinal.proto.store.v1.LeaseGrpc;
 import dev.ordinal.proto.store.v1.LeaseListRequest;
 import dev.ordinal.proto.store.v1.LeaseTimeToLiveReply;
 import dev.ordinal.proto.store.v1.LeaseTimeToLiveRequest;
+import dev.ordinal.proto.store.v1.LeaseTraceReply;
+import dev.ordinal.proto.store.v1.LeaseTraceRequest;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Implements {@link LeaseDirectory}. It asks the leader, which alone knows of renewals. */
 final class StoreLeaseDirectory implements LeaseDirectory {
+  /** The keys of one request, which the store limits to 64 KiB. */
+  private static final int TRACED_BYTES_MAX = 56 << 10;
+
+  /** Covers a key's tag and length, and keeps a request below 4,096 keys. */
+  private static final int KEY_OVERHEAD_BYTES = 16;
+
   private final Calls calls;
 
   StoreLeaseDirectory(Calls calls) {
@@ -37,6 +53,53 @@ final class StoreLeaseDirectory implements LeaseDirectory {
       }
       throw e;
     }
+  }
+
+  /** See {@link LeaseTrace#of}. Keys with nothing to report are absent. */
+  Map<Key, LeaseTrace> trace(Snapshot at, Collection<Key> keys) {
+    Map<Key, LeaseTrace> found = new HashMap<>();
+    Iterator<Key> left = new HashSet<>(keys).iterator();
+    while (left.hasNext()) {
+      LeaseTraceRequest.Builder request =
+          LeaseTraceRequest.newBuilder().setAt(at.order().value()).setHistory(at.history().value());
+      int bytes = 0;
+      while (bytes < TRACED_BYTES_MAX && left.hasNext()) {
+        ByteString key = ByteString.copyFrom(left.next().toBytes());
+        request.addKeys(key);
+        bytes += key.size() + KEY_OVERHEAD_BYTES;
+      }
+      try {
+        addPages(request, found);
+      } catch (OrdinalException e) {
+        // The request is always well-formed, so the replica is too old to know the call.
+        if (e.kind() != OrdinalException.Kind.INVALID) {
+          throw e;
+        }
+        request
+            .getKeysList()
+            .forEach(key -> found.put(Key.of(key.toByteArray()), LeaseTrace.UNKNOWN));
+      }
+    }
+    return found;
+  }
+
+  private void addPages(LeaseTraceRequest.Builder request, Map<Key, LeaseTrace> found) {
+    LeaseTraceReply reply;
+    do {
+      reply = calls.ask(LeaseGrpc.getTraceMethod(), request.build(), Calls.Route.LEADER);
+      for (KeyTrace each : reply.getKeysList()) {
+        found.merge(Key.of(each.getKey().toByteArray()), decode(each), LeaseTrace::and);
+      }
+      request.setContinuation(reply.getContinuation());
+    } while (reply.hasContinuation());
+  }
+
+  private static LeaseTrace decode(KeyTrace sent) {
+    return new LeaseTrace(
+        sent.hasRemainingMillis()
+            ? OptionalLong.of(sent.getRemainingMillis())
+            : OptionalLong.empty(),
+        sent.getClaimsUnknown() ? OptionalLong.empty() : OptionalLong.of(sent.getClaimed()));
   }
 
   private static LeaseInfo info(long id, LeaseTimeToLiveReply reply) {

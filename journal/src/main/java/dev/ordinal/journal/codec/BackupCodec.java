@@ -8,6 +8,7 @@ import dev.ordinal.journal.backup.StateHasher;
 import dev.ordinal.journal.record.Interlude;
 import dev.ordinal.journal.record.Row;
 import dev.ordinal.journal.record.SideEffects;
+import dev.ordinal.journal.record.SideEffects.Former;
 import dev.ordinal.journal.record.SideEffects.Terms;
 import dev.ordinal.journal.record.SideEffects.Tie;
 import dev.ordinal.journal.retention.RetentionPolicy;
@@ -15,6 +16,7 @@ import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.proto.backup.v1.Change;
 import dev.ordinal.proto.backup.v1.ChangeList;
+import dev.ordinal.proto.backup.v1.FormerTie;
 import dev.ordinal.proto.backup.v1.LeaseTerms;
 import dev.ordinal.proto.backup.v1.LeaseTie;
 import dev.ordinal.proto.backup.v1.ReplicatedSettings;
@@ -127,6 +129,9 @@ public final class BackupCodec {
     if (tie.claim() != 0) {
       message.setClaim(tie.claim());
     }
+    if (tie.former() instanceof Former(long claim, long ttl, long deadline)) {
+      message.getFormerBuilder().setClaim(claim).setTtlMillis(ttl).setDeadlineMillis(deadline);
+    }
     return (tie.removed() ? message.setRemoved(true) : message).build();
   }
 
@@ -136,7 +141,12 @@ public final class BackupCodec {
 
   private static Tie tie(LeaseTie message) {
     Key key = Key.wrap(message.getKey().toByteArray());
-    return new Tie(message.getLease(), key, message.getClaim(), message.getRemoved());
+    FormerTie sent = message.getFormer();
+    Former former =
+        message.hasFormer()
+            ? new Former(sent.getClaim(), sent.getTtlMillis(), sent.getDeadlineMillis())
+            : null;
+    return new Tie(message.getLease(), key, message.getClaim(), message.getRemoved(), former);
   }
 
   public static ReplicatedSettings toMessage(Interlude.Settings settings) {

@@ -2,6 +2,7 @@ package dev.ordinal.journal.record;
 
 import dev.ordinal.journal.transaction.Key;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a backup needs beside the effects of a record: the changes of leases and settings. They are
@@ -41,6 +42,18 @@ public record SideEffects(Interlude before, List<Terms> leases, List<Tie> ties) 
    * Ties {@code key} to {@code lease}, or unties it.
    *
    * @param claim the lease's claim on a counter; 0 for an attached key
+   * @param former null in a base, for a key that is attached, and before version 0.10
    */
-  public record Tie(long lease, Key key, long claim, boolean removed) {}
+  public record Tie(long lease, Key key, long claim, boolean removed, @Nullable Former former) {
+    public Tie(long lease, Key key, long claim, boolean removed) {
+      this(lease, key, claim, removed, null);
+    }
+  }
+
+  /**
+   * What the change of a tie has replaced. With it, earlier ties follow from the present ones.
+   *
+   * @param deadlineMillis of the lease, in replicated time; 0 until a tick sets it
+   */
+  public record Former(long claim, long ttlMillis, long deadlineMillis) {}
 }

@@ -16,6 +16,11 @@ import dev.ordinal.journal.transaction.Bounds;
 public record Claimed(long raised, long lowered) {
   public static final Claimed NOTHING = new Claimed(0, 0);
 
+  /** What the claims have added to the counter's value, modulo 2^64. */
+  public long net() {
+    return raised - lowered;
+  }
+
   /** The sum after one lease has changed its claim from {@code before} to {@code after}. */
   public Claimed with(long before, long after) {
     return new Claimed(

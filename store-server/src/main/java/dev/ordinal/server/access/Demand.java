@@ -23,7 +23,8 @@ public enum Demand {
       "`read` on the keys or the whole range",
       "ordinal.store.v1.Store/Read",
       "ordinal.store.v1.Store/ReadStream",
-      "ordinal.store.v1.Store/ListHolders"),
+      "ordinal.store.v1.Store/ListHolders",
+      "ordinal.store.v1.Lease/Trace"),
   SUBSCRIBE(
       "`subscribe` on each prefix; without prefixes on all keys",
       "ordinal.store.v1.Store/Subscribe"),

@@ -26,6 +26,7 @@ import dev.ordinal.server.rpc.commit.UnaryCommit;
 import dev.ordinal.server.rpc.lease.KeepAliveBatcher;
 import dev.ordinal.server.rpc.lease.LeaseService;
 import dev.ordinal.server.rpc.lease.SessionCalls;
+import dev.ordinal.server.rpc.lease.TraceCalls;
 import dev.ordinal.server.rpc.read.HolderCalls;
 import dev.ordinal.server.rpc.read.MomentCalls;
 import dev.ordinal.server.rpc.read.PageReader;
@@ -100,6 +101,7 @@ public final class ClientServices {
             route(LeaseGrpc.getGrantMethod(), leases::grant),
             route(LeaseGrpc.getRevokeMethod(), leases::revoke),
             route(LeaseGrpc.getTimeToLiveMethod(), leases::timeToLive),
+            route(LeaseGrpc.getTraceMethod(), new TraceCalls(replica.journal())::trace),
             route(LeaseGrpc.getListMethod(), (_, call) -> leases.list(call)),
             stream(
                 LeaseGrpc.getKeepAliveMethod(),

@@ -41,6 +41,7 @@ import dev.ordinal.proto.store.v1.LeaseGrpc;
 import dev.ordinal.proto.store.v1.LeaseListRequest;
 import dev.ordinal.proto.store.v1.LeaseRevokeRequest;
 import dev.ordinal.proto.store.v1.LeaseTimeToLiveRequest;
+import dev.ordinal.proto.store.v1.LeaseTraceRequest;
 import dev.ordinal.proto.store.v1.ListHoldersRequest;
 import dev.ordinal.proto.store.v1.OpenSession;
 import dev.ordinal.proto.store.v1.OpenSessionRequest;
@@ -166,6 +167,7 @@ class AccessTest {
         "Store/ListHolders", ListHoldersRequest.newBuilder().setPool(bytes("own/pool")).build());
     requests.put("Store/Subscribe", SubscribeRequest.getDefaultInstance());
     requests.put("Retention/Change", ChangeRetentionRequest.getDefaultInstance());
+    requests.put("Lease/Trace", LeaseTraceRequest.newBuilder().addKeys(bytes(SECRET)).build());
     requests.put("Lease/List", LeaseListRequest.getDefaultInstance());
     requests.put("Admin/ListMembers", ListMembersRequest.getDefaultInstance());
     requests.put("Admin/ChangeMembers", ChangeMembersRequest.getDefaultInstance());

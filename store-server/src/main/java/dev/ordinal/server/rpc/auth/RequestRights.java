@@ -1,6 +1,8 @@
 package dev.ordinal.server.rpc.auth;
 
+import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
+import dev.ordinal.proto.store.v1.LeaseTraceRequest;
 import dev.ordinal.proto.store.v1.ListHoldersRequest;
 import dev.ordinal.proto.store.v1.ReadRequest;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
@@ -19,9 +21,12 @@ final class RequestRights {
   static List<RequiredRight> of(Demand demand, Object request) {
     return switch (demand) {
       case READ ->
-          request instanceof ListHoldersRequest holders
-              ? List.of(new RequiredRight(Right.READ, ReadQuery.range(holders.getRange())))
-              : read((ReadRequest) request);
+          switch (request) {
+            case ListHoldersRequest holders ->
+                List.of(new RequiredRight(Right.READ, ReadQuery.range(holders.getRange())));
+            case LeaseTraceRequest trace -> read(ReadQuery.keys(trace.getKeysList()));
+            default -> read((ReadRequest) request);
+          };
       case SUBSCRIBE -> subscribe((SubscribeRequest) request);
       case ADMINISTRATOR -> List.of(RequiredRight.ADMINISTRATOR);
       case NOTHING, SOME_RIGHT, TRANSACTION, GRANTED, OWN_SESSION, OWN_LEASES -> List.of();
@@ -33,9 +38,11 @@ final class RequestRights {
     ReadQuery query =
         request.hasTurn() ? ReadQuery.of(request) : ReadQuery.of(request).withoutProbe();
     KeyRange range = query.range();
-    return range == null
-        ? query.keys().stream().map(key -> RequiredRight.of(Right.READ, key)).toList()
-        : List.of(new RequiredRight(Right.READ, range));
+    return range == null ? read(query.keys()) : List.of(new RequiredRight(Right.READ, range));
+  }
+
+  private static List<RequiredRight> read(List<Key> keys) {
+    return keys.stream().map(key -> RequiredRight.of(Right.READ, key)).toList();
   }
 
   private static List<RequiredRight> subscribe(SubscribeRequest request) {

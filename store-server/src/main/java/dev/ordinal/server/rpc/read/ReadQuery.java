@@ -60,7 +60,7 @@ public record ReadQuery(
       }
     }
     return new ReadQuery(
-        keys(request),
+        keys(request.getKeysList()),
         request.hasRange() ? range(request.getRange()) : null,
         resumeAt,
         rows(request.getLimit()),
@@ -110,9 +110,10 @@ public record ReadQuery(
     return limit == 0 ? ROWS_MAX : (int) Math.min(Integer.toUnsignedLong(limit), ROWS_MAX);
   }
 
-  private static List<Key> keys(ReadRequest request) {
+  /** Ascending and distinct. Throws {@link RequestFailure} if one is invalid. */
+  public static List<Key> keys(List<ByteString> sent) {
     TreeSet<Key> keys = new TreeSet<>();
-    for (ByteString key : request.getKeysList()) {
+    for (ByteString key : sent) {
       if (key.isEmpty()) {
         throw Errors.of(ErrorReason.EMPTY_KEY, "a key must have at least 1 byte");
       }
