@@ -3,6 +3,7 @@ package dev.ordinal.server.backup;
 import dev.ordinal.journal.backup.StateHasher;
 import dev.ordinal.journal.codec.BackupCodec;
 import dev.ordinal.journal.codec.RowCodec;
+import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.store.StateLoader;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** Restores the state at an order ID into a temporary directory, to verify or to read it. */
@@ -55,6 +57,15 @@ public final class ScratchState implements BackupSink {
     replay
         .completeRows()
         .scan(KeyRange.under(Key.wrap(prefix)), row -> each.accept(RowCodec.toMessage(row, false)));
+  }
+
+  public List<LeaseImage> leases() {
+    return replay.leases();
+  }
+
+  /** The replicated time of the state. */
+  public long clockMillis() {
+    return replay.clockMillis();
   }
 
   @Override

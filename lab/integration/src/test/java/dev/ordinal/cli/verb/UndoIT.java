@@ -9,6 +9,7 @@ import dev.ordinal.cli.undo.GuardedWriter;
 import dev.ordinal.cli.undo.KeyContent;
 import dev.ordinal.cli.undo.KeyDifference;
 import dev.ordinal.cli.undo.PastRows;
+import dev.ordinal.cli.undo.SharedTimes;
 import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
@@ -131,7 +132,7 @@ class UndoIT {
     commit(Transaction.blind().deleteRange(KeyRange.prefix("e/")));
 
     assertThat(run("export e/ --at " + then))
-        .contains("locks or elections: e/leader, e/lock", "exported 3 keys", "without leases");
+        .contains("locks or elections: e/leader, e/lock", "exported 3 keys");
 
     assertThat(run("revert e/ --exclude e/x/ --to " + then))
         .contains("a lease: e/leader, e/lock, e/member;");
@@ -178,8 +179,7 @@ class UndoIT {
               .put(member, Value.of("2"), Tenure.leased(staying)));
 
       assertThat(run("revert l/ --to " + then))
-          .contains("a lease: l/ended, l/live, l/member;", "nothing to change")
-          .contains("counters are written back without claims");
+          .contains("a lease: l/ended, l/member, l/live;", "nothing to change");
     }
     assertThat(rows("l/")).isEqualTo(Map.of(ended, free, live, free));
   }
@@ -202,7 +202,7 @@ class UndoIT {
       try (Lease lease = client.lease(Duration.ofHours(1))) {
         put(key, Tenure.leased(lease));
         assertThat(run(diff)).contains("(lease " + lease.id() + ")");
-        assertThat(run("export t/")).contains("a new time to live: t/key");
+        assertThat(run("export t/")).contains("\"expires\":true,\"ttlMillis\":");
         assertThat(run("revert t/ --to " + good)).contains("a lease: t/key; --expiring");
         assertThat(run(remedy)).contains("1 changed");
       }
@@ -222,7 +222,7 @@ class UndoIT {
       assertThat(run(revert + " --expiring")).contains("nothing to change").doesNotContain("u/key");
       commit(Transaction.blind().delete(key));
       assertThat(run(revert)).contains("a lease: u/key;", "nothing to change");
-      assertThat(run(revert + " --expiring")).contains("1 added", "time to live of 10m: u/key");
+      assertThat(run(revert + " --expiring")).contains("1 added", "had left: u/key");
       assertThat(client.snapshot().leaseOf(key).orElseThrow()).isNegative();
       put(key, Tenure.forever());
       assertThat(run(revert + " --expiring --ttl 2h")).contains("1 changed", "live of 2h: u/key");
@@ -238,7 +238,7 @@ class UndoIT {
       String revert = "revert v/ --expiring --to " + put(key, Tenure.leased(lease));
       commit(Transaction.blind().delete(key));
 
-      assertThat(store.run("stranger", revert).text()).contains("1 added", "live of 10m: v/key");
+      assertThat(store.run("stranger", revert).text()).contains("1 added", "had left: v/key");
       assertThat(run(revert)).contains("1 changed").doesNotContain("time to live");
       assertThat(client.snapshot().leaseOf(key)).hasValue(lease.id());
     }
@@ -262,7 +262,7 @@ class UndoIT {
   void anotherClientsTimeToLiveIsKept() {
     Key key = Key.of("tenure");
     put(key, AN_HOUR);
-    GuardedWriter writer = new GuardedWriter(client, Map.of(), AN_HOUR);
+    GuardedWriter writer = new GuardedWriter(client, Map.of(), new SharedTimes());
     writer.add(difference(key, Value.of("same"), Value.of("mine")));
 
     assertThatThrownBy(writer::flush).hasMessageContaining("another client changed tenure");
@@ -288,7 +288,7 @@ class UndoIT {
   void anotherClientsChangeOfBoundsIsKept() {
     Key key = Key.of("bounds");
     commit(Transaction.blind().createCounter(key, new Counter(1, 0, 9)));
-    GuardedWriter writer = new GuardedWriter(client, Map.of(), AN_HOUR);
+    GuardedWriter writer = new GuardedWriter(client, Map.of(), new SharedTimes());
     writer.add(difference(key, new Counter(1, 0, 5), new Counter(0, 0, 5)));
 
     assertThatThrownBy(writer::flush).hasMessageContaining("another client changed bounds");
@@ -299,7 +299,7 @@ class UndoIT {
   void anotherClientsWriteIsKept() {
     commit(Transaction.blind().put(Key.of("g/b"), Value.of("theirs")));
     for (Content seen : Arrays.asList(null, Value.of("old"), new Counter(0, 0, 1))) {
-      GuardedWriter writer = new GuardedWriter(client, Map.of(), AN_HOUR);
+      GuardedWriter writer = new GuardedWriter(client, Map.of(), new SharedTimes());
       writer.add(difference(Key.of("g/a"), null, Value.of("mine")));
       writer.add(difference(Key.of("g/b"), seen, Value.of("mine")));
 

@@ -1,14 +1,20 @@
 package dev.ordinal.backup.restore;
 
+import com.google.common.base.Suppliers;
 import dev.ordinal.backup.archive.ArchiveOptions;
 import dev.ordinal.cli.undo.BackupReader;
 import dev.ordinal.cli.undo.PastRows;
 import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.LeaseTrace;
 import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.StoreMoment;
 import dev.ordinal.terminal.MomentArgument;
+import java.util.Collection;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 
 /** Reads backups for {@code diff}, {@code revert} and {@code export}. */
@@ -22,10 +28,12 @@ public final class ArchiveReader implements BackupReader {
 
   @Override
   public PastRows open(String address, MomentArgument moment, Consumer<String> progress) {
-    return new BackupRows(BackupSnapshot.open(archive, address, moment, progress));
+    BackupSnapshot snapshot = BackupSnapshot.open(archive, address, moment, progress);
+    return new BackupRows(snapshot, Suppliers.memoize(snapshot::traces));
   }
 
-  private record BackupRows(BackupSnapshot snapshot) implements PastRows {
+  private record BackupRows(BackupSnapshot snapshot, Supplier<Map<Key, LeaseTrace>> all)
+      implements PastRows {
     @Override
     public StoreMoment moment() {
       return snapshot.moment();
@@ -46,6 +54,11 @@ public final class ArchiveReader implements BackupReader {
       for (int first = 0; first <= 0xff; first++) {
         snapshot.scan(Key.of(new byte[] {(byte) first}), each);
       }
+    }
+
+    @Override
+    public Function<Key, LeaseTrace> traces(Collection<Key> keys) {
+      return key -> all.get().getOrDefault(key, LeaseTrace.NONE);
     }
 
     @Override

@@ -9,15 +9,20 @@ import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.LeaseTrace;
 import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.StoreMoment;
 import dev.ordinal.client.StoredValues;
+import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.terminal.MomentArgument;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /** The rows of a backup at one moment. They are loaded into a folder in {@code java.io.tmpdir}. */
@@ -85,6 +90,23 @@ public final class BackupSnapshot implements AutoCloseable {
   /** Passes the rows with this prefix to {@code each}, ascending by key. */
   public void scan(Key prefix, Consumer<LeasedRow> each) {
     scratch.state().scan(prefix.toBytes(), row -> each.accept(decode(row)));
+  }
+
+  /**
+   * All keys that depend on a lease. Renewals are not saved, so a granted one has its full time.
+   */
+  public Map<Key, LeaseTrace> traces() {
+    Map<Key, LeaseTrace> traces = new HashMap<>();
+    Map<Key, Long> claimed = new HashMap<>();
+    for (LeaseImage lease : scratch.state().leases()) {
+      long left = Math.max(1, lease.header().remainingMillis(scratch.state().clockMillis()));
+      LeaseTrace trace = new LeaseTrace(OptionalLong.of(left), OptionalLong.of(0));
+      lease.keys().forEach(key -> traces.put(Key.of(key.bytes()), trace));
+      lease.claims().forEach((key, claim) -> claimed.merge(Key.of(key.bytes()), claim, Long::sum));
+    }
+    claimed.forEach(
+        (key, sum) -> traces.put(key, new LeaseTrace(OptionalLong.empty(), OptionalLong.of(sum))));
+    return traces;
   }
 
   private static LeasedRow decode(dev.ordinal.proto.store.v1.Row message) {

@@ -104,6 +104,7 @@ final class DifferenceFile implements AutoCloseable {
       }
     }
     out.writeLong(side.lease());
+    out.writeLong(side.ttlMillis());
   }
 
   private static @Nullable KeyContent readSide(DataInputStream in) throws IOException {
@@ -115,7 +116,7 @@ final class DifferenceFile implements AutoCloseable {
           case VALUE -> readValue(in);
           default -> throw new IOException("the temporary file of differences is damaged");
         };
-    return content == null ? null : new KeyContent(content, in.readLong());
+    return content == null ? null : new KeyContent(content, in.readLong(), in.readLong());
   }
 
   private void writeValue(Value value) throws IOException {

@@ -7,7 +7,6 @@ import dev.ordinal.client.JournalRange;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
-import dev.ordinal.client.LeaseInfo;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
@@ -25,9 +24,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The keys that are copied only on request, because they depend on a lease: locks, elections,
- * leased and expired keys, and counters with claims. A row names its lease from feature level 0.3
- * on. Older rows and claims are found by their traces.
+ * The keys that are copied only on request, because they depend on a lease: locks, elections, and
+ * leased and expired keys. A row names its lease from feature level 0.3 on. Older rows are found in
+ * the leases and in the journal.
  */
 public final class ExpiringKeys {
   /** The client keeps a row for each won election: this prefix, 16 digits, a slash and the key. */
@@ -63,15 +62,13 @@ public final class ExpiringKeys {
         });
   }
 
-  /** Adds the keys and counters under {@code prefix} that belong to a lease now. */
+  /** Adds the keys under {@code prefix} that belong to a lease now. */
   public void addLeased(OrdinalClient client, String prefix) {
     KeyRange range = RowComparison.under(prefix);
     RowProgress progress = new RowProgress("leases checked", say);
     for (long id : client.leases().ids()) {
       client.leases().describe(id).stream()
-          .flatMap(lease ->
-              Stream.concat(
-                  lease.keys().stream(), lease.claims().stream().map(LeaseInfo.Claim::counter)))
+          .flatMap(lease -> lease.keys().stream())
           .filter(range::contains)
           .forEach(keys::add);
       progress.run();

@@ -9,7 +9,6 @@ import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Snapshot;
-import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import java.util.ArrayList;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,18 +43,19 @@ public final class GuardedWriter {
 
   private final OrdinalClient client;
   private final Map<String, String> labels;
-  private final Tenure timeToLive;
+  private final SharedTimes times;
 
   /** What each key must hold before the queued operations. Null: it must not exist. */
   private final Map<Key, @Nullable KeyContent> expected = new LinkedHashMap<>();
 
-  private final List<Operation> operations = new ArrayList<>();
+  private final List<KeyWrite> writes = new ArrayList<>();
   private final List<KeyDifference> completed = new ArrayList<>();
   private final Set<Key> pools = new HashSet<>();
 
   /** The queued operations free and overwrite these. They exist when the guards are checked. */
   private final Set<Key> freedNames = new HashSet<>();
 
+  private long operationCount;
   private long bytes;
   private final DifferenceCounts written = new DifferenceCounts();
   private long transactions;
@@ -86,12 +87,9 @@ public final class GuardedWriter {
     }
   }
 
-  /**
-   * Each transaction gets {@code labels}, and each key that expires without a lease {@code
-   * timeToLive}.
-   */
-  public GuardedWriter(OrdinalClient client, Map<String, String> labels, Tenure timeToLive) {
-    this.timeToLive = timeToLive;
+  /** Each transaction gets {@code labels}. */
+  public GuardedWriter(OrdinalClient client, Map<String, String> labels, SharedTimes times) {
+    this.times = times;
     this.client = client;
     this.labels = labels;
   }
@@ -114,7 +112,7 @@ public final class GuardedWriter {
 
   /** Queues a write after those that its key already has. */
   void addPart(KeyWrite write) {
-    List<Operation> parts = write.operations(timeToLive);
+    List<Operation> parts = write.operations(LongUnaryOperator.identity());
     long size = write.bytes(parts);
     keepTogether(new Size(parts.size(), size + newPoolBytes(write)));
     Key key = write.difference().key();
@@ -123,7 +121,8 @@ public final class GuardedWriter {
     }
     expect(key, write.difference().before());
     write.adjustedPools().forEach(this::expect);
-    operations.addAll(parts);
+    writes.add(write);
+    operationCount += parts.size();
     bytes += size + newPoolBytes(write);
     pools.addAll(write.pools());
   }
@@ -137,14 +136,14 @@ public final class GuardedWriter {
 
   /** The most that {@code write} can take. */
   Size sizeOf(KeyWrite write) {
-    List<Operation> parts = write.operations(timeToLive);
+    List<Operation> parts = write.operations(LongUnaryOperator.identity());
     long poolBytes = write.pools().stream().mapToLong(pool -> write.planOf(pool).bytesMax()).sum();
     return new Size(parts.size(), write.bytes(parts) + poolBytes);
   }
 
   /** Commits what is queued, unless writes of the size {@code next} still fit beside it. */
   void keepTogether(Size next) {
-    if (operations.size() + next.operations > Transaction.OPERATIONS_MAX
+    if (operationCount + next.operations > Transaction.OPERATIONS_MAX
         || bytes + next.bytes > BYTES_MAX) {
       flush();
     }
@@ -170,14 +169,15 @@ public final class GuardedWriter {
 
   /** Commits what is queued, or throws {@link Stopped}. */
   public void flush() {
-    if (operations.isEmpty()) {
+    if (writes.isEmpty()) {
       return;
     }
-    Outcome outcome = commit(false);
+    List<Operation> operations = operations();
+    Outcome outcome = commit(operations, false);
     for (int i = 1;
         i < ATTEMPTS_MAX && changedKey(outcome).filter(pools::contains).isPresent();
         i++) {
-      outcome = commit(i == ATTEMPTS_MAX - 1);
+      outcome = commit(operations, i == ATTEMPTS_MAX - 1);
     }
     if (!(outcome instanceof Outcome.Committed committed)) {
       Optional<Key> changed = changedKey(outcome);
@@ -188,10 +188,22 @@ public final class GuardedWriter {
     completed.forEach(written::count);
     completed.clear();
     expected.clear();
-    operations.clear();
+    writes.clear();
+    operationCount = 0;
     pools.clear();
     freedNames.clear();
     bytes = 0;
+  }
+
+  private List<Operation> operations() {
+    LongUnaryOperator rounding =
+        times.among(
+            writes.stream()
+                .map(KeyWrite::difference)
+                .filter(KeyDifference::givesTimeToLive)
+                .map(each -> Objects.requireNonNull(each.after()).ttlMillis())
+                .toList());
+    return writes.stream().flatMap(write -> write.operations(rounding).stream()).toList();
   }
 
   private static Optional<Key> changedKey(Outcome outcome) {
@@ -202,7 +214,7 @@ public final class GuardedWriter {
         : Optional.empty();
   }
 
-  private Outcome commit(boolean isLastAttempt) {
+  private Outcome commit(List<Operation> operations, boolean isLastAttempt) {
     Transaction.Builder transaction = begin();
     labels.forEach(transaction::label);
     expected.forEach((key, seen) -> {

@@ -2,6 +2,7 @@ package dev.ordinal.cli.undo;
 
 import dev.ordinal.client.AllocationRequest;
 import dev.ordinal.client.Content;
+import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.Pool;
@@ -16,12 +17,17 @@ import org.jspecify.annotations.Nullable;
  * What a key holds, and for how long.
  *
  * @param lease as in {@link LeasedRow}
+ * @param ttlMillis the time to live that it is to be written with; 0 for a row that was read
  */
-public record KeyContent(Content content, long lease) {
+public record KeyContent(Content content, long lease, long ttlMillis) {
   private static final long TIME_TO_LIVE = -1;
 
-  public static KeyContent withTimeToLive(Content content) {
-    return new KeyContent(content, TIME_TO_LIVE);
+  public KeyContent(Content content, long lease) {
+    this(content, lease, 0);
+  }
+
+  static KeyContent withTimeToLive(Content content, long ttlMillis) {
+    return new KeyContent(content, TIME_TO_LIVE, ttlMillis);
   }
 
   public static KeyContent permanent(Content content) {
@@ -43,6 +49,11 @@ public record KeyContent(Content content, long lease) {
 
   public boolean hasTimeToLive() {
     return lease < 0;
+  }
+
+  /** Whether {@code side} can depend on a lease. */
+  public static boolean needsTrace(@Nullable KeyContent side) {
+    return side != null && (!side.isPermanent() || side.content instanceof Counter);
   }
 
   /** Null unless {@code side} is a pool or a name. */
@@ -81,7 +92,7 @@ public record KeyContent(Content content, long lease) {
   /** {@code side} with other allocations. Only a value has any. */
   static @Nullable KeyContent holding(@Nullable KeyContent side, List<AllocationRequest> held) {
     return side != null && side.content instanceof Value value && value.pool().isEmpty()
-        ? new KeyContent(StoredValues.holding(value, held), side.lease)
+        ? new KeyContent(StoredValues.holding(value, held), side.lease, side.ttlMillis)
         : side;
   }
 

@@ -17,6 +17,11 @@ public record KeyDifference(Key key, @Nullable KeyContent before, @Nullable KeyC
         && before.hasContentOf(after);
   }
 
+  /** Whether the key has the same content in both states, and a time to live of any length. */
+  public boolean isOnlyOtherTimeToLive() {
+    return before != null && before.hasTimeToLive() && before.isSameAs(after);
+  }
+
   /** Whether it only follows from other rows: the use of a pool, or the row of a name. */
   public boolean isOnlyUse() {
     KeyContent old = KeyContent.unlessName(before);

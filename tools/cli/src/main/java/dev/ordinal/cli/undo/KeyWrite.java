@@ -8,12 +8,14 @@ import dev.ordinal.client.Operation;
 import dev.ordinal.client.Pool;
 import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Value;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -60,8 +62,8 @@ record KeyWrite(KeyDifference difference, Map<Key, PoolPlan> plans) {
             each -> each.isReserving() && planOf(each.pools().getFirst()).reserving().isShared());
   }
 
-  /** {@code timeToLive} is for a key that expires without a lease. */
-  List<Operation> operations(Tenure timeToLive) {
+  /** {@code rounding} is applied to the time to live of a key that expires without a lease. */
+  List<Operation> operations(LongUnaryOperator rounding) {
     List<Operation> all = new ArrayList<>();
     List<Operation> afterwards = new ArrayList<>();
     for (Key pool : adjustedPools().keySet()) {
@@ -81,21 +83,45 @@ record KeyWrite(KeyDifference difference, Map<Key, PoolPlan> plans) {
     }
     switch (content(difference.after())) {
       case null -> {}
-      case Counter counter -> all.add(Operation.createCounter(difference.key(), counter));
+      case Counter counter -> all.addAll(setCounter(counter));
       case Value value ->
           all.addAll(
               value
                   .pool()
                   .map(this::setPool)
-                  .orElseGet(() -> List.of(put(value, tenure(timeToLive)))));
+                  .orElseGet(() -> List.of(put(value, tenure(rounding)))));
     }
     all.addAll(afterwards);
     return all;
   }
 
-  /** Only a value can replace a value, and only a pool can change a pool. */
+  /** A counter is changed in place, because its deletion would void its claims. */
+  private List<Operation> setCounter(Counter counter) {
+    Key key = difference.key();
+    if (!(content(difference.before()) instanceof Counter old)) {
+      return List.of(Operation.createCounter(key, counter));
+    }
+    List<Operation> all = new ArrayList<>();
+    if (old.low() != counter.low() || old.high() != counter.high()) {
+      all.add(Operation.setBounds(key, Long.MIN_VALUE, Long.MAX_VALUE));
+    }
+    // Two values can be further apart than one addition reaches.
+    BigInteger left = BigInteger.valueOf(counter.value()).subtract(BigInteger.valueOf(old.value()));
+    while (left.signum() != 0) {
+      long step = left.abs().min(BigInteger.valueOf(Long.MAX_VALUE)).longValue() * left.signum();
+      all.add(Operation.add(key, step));
+      left = left.subtract(BigInteger.valueOf(step));
+    }
+    // Unlike an addition, this conflicts with another client's write.
+    all.add(Operation.setBounds(key, counter.low(), counter.high()));
+    return all;
+  }
+
+  /** Only a key of the same kind can be changed: a value, a counter or a pool. */
   private boolean deletesFirst() {
     return difference.before() != null
+        && !(content(difference.before()) instanceof Counter
+            && content(difference.after()) instanceof Counter)
         && !(content(difference.before()) instanceof Value before
             && content(difference.after()) instanceof Value after
             && before.pool().isPresent() == after.pool().isPresent());
@@ -123,12 +149,14 @@ record KeyWrite(KeyDifference difference, Map<Key, PoolPlan> plans) {
     return all;
   }
 
-  private Tenure tenure(Tenure timeToLive) {
+  private Tenure tenure(LongUnaryOperator rounding) {
     KeyContent after = difference.after();
     if (after == null || after.isPermanent()) {
       return Tenure.forever();
     }
-    return after.hasLease() ? new Tenure.Leased(after.lease()) : timeToLive;
+    return after.hasLease()
+        ? new Tenure.Leased(after.lease())
+        : new Tenure.Limited(rounding.applyAsLong(after.ttlMillis()));
   }
 
   private Operation put(Value value, Tenure tenure) {

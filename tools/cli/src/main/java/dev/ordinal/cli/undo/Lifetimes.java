@@ -1,5 +1,6 @@
 package dev.ordinal.cli.undo;
 
+import dev.ordinal.client.LeaseTrace;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import java.util.HashMap;
@@ -12,10 +13,12 @@ public final class Lifetimes {
 
   private final OrdinalClient client;
   private final boolean isSameHistory;
+  private final TimesToLive times;
   private final Map<Long, Boolean> isUsable = new HashMap<>();
 
   /** In another history, the ID of a lease may mean a different one. */
-  public Lifetimes(OrdinalClient client, boolean isSameHistory) {
+  public Lifetimes(OrdinalClient client, boolean isSameHistory, TimesToLive times) {
+    this.times = times;
     this.client = client;
     this.isSameHistory = isSameHistory;
   }
@@ -23,7 +26,7 @@ public final class Lifetimes {
   /**
    * {@code past} keeps its lease if the caller can still use that, and else gets a time to live.
    */
-  public @Nullable KeyContent restored(@Nullable KeyContent past) {
+  public @Nullable KeyContent restored(@Nullable KeyContent past, LeaseTrace trace) {
     if (past == null || (past.isPermanent() && !ExpiringKeys.isLock(past.content()))) {
       return past;
     }
@@ -32,7 +35,7 @@ public final class Lifetimes {
     }
     return past.hasLease() && isSameHistory && isUsable.computeIfAbsent(past.lease(), this::ask)
         ? past
-        : KeyContent.withTimeToLive(past.content());
+        : KeyContent.withTimeToLive(past.content(), times.millis(trace.remainingMillis()));
   }
 
   private boolean ask(long lease) {

@@ -18,6 +18,10 @@ public final class NamedKeys {
     }
   }
 
+  public long count() {
+    return count;
+  }
+
   /** Says the keys between two texts, if there are any. */
   public void report(Consumer<String> say, String before, String after) {
     if (count > 0) {

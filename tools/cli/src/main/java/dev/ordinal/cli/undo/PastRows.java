@@ -2,11 +2,15 @@ package dev.ordinal.cli.undo;
 
 import dev.ordinal.client.Consistency;
 import dev.ordinal.client.HistoryId;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.LeaseTrace;
 import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.client.StoreMoment;
+import java.util.Collection;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The rows of one moment, from a store's retained history or from a backup. */
@@ -17,6 +21,9 @@ public interface PastRows extends AutoCloseable {
 
   /** Passes the rows under {@code prefix} to {@code each}, ascending. The prefix may be empty. */
   void scan(String prefix, Consumer<LeasedRow> each);
+
+  /** How {@code keys} depended on leases at the moment. */
+  Function<Key, LeaseTrace> traces(Collection<Key> keys);
 
   @Override
   default void close() {}
@@ -40,6 +47,11 @@ public interface PastRows extends AutoCloseable {
         try (Stream<LeasedRow> rows = snapshot.scanWithLeases(RowComparison.under(prefix))) {
           rows.forEach(each);
         }
+      }
+
+      @Override
+      public Function<Key, LeaseTrace> traces(Collection<Key> keys) {
+        return LeaseTrace.of(client, snapshot, keys);
       }
     };
   }

@@ -1,48 +1,90 @@
 package dev.ordinal.cli.undo;
 
+import dev.ordinal.client.Counter;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.LeaseTrace;
+import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the changes since a moment into the writes that undo them. */
 public final class RevertedKeys {
-  private final Predicate<KeyDifference> isLeftAlone;
+  private final @Nullable ExpiringKeys leftAlone;
   private final Lifetimes lifetimes;
+  private final PastRows then;
+  private final PastRows now;
   private final Consumer<KeyDifference> writes;
+  private final RowBatches<KeyDifference> batches = new RowBatches<>(this::undoAll);
   private final NamedKeys leased = new NamedKeys();
   private final NamedKeys irreversible = new NamedKeys();
-  private final NamedKeys withTimeToLive = new NamedKeys();
+  private final NamedKeys untraced = new NamedKeys();
 
-  /** {@code isLeftAlone} tells the changes that are skipped because they depend on a lease. */
+  /** {@code leftAlone} is null if the keys that depend on a lease are reverted too. */
   public RevertedKeys(
-      Predicate<KeyDifference> isLeftAlone, Lifetimes lifetimes, Consumer<KeyDifference> writes) {
-    this.isLeftAlone = isLeftAlone;
+      @Nullable ExpiringKeys leftAlone,
+      Lifetimes lifetimes,
+      PastRows then,
+      PastRows now,
+      Consumer<KeyDifference> writes) {
+    this.leftAlone = leftAlone;
     this.lifetimes = lifetimes;
+    this.then = then;
+    this.now = now;
     this.writes = writes;
   }
 
+  /** Its write, if any, is passed on by {@link #flush} at the latest. */
   public void undo(KeyDifference change) {
-    if (change.isOnlyUse()) {
+    if (change.isOnlyOtherTimeToLive() ? leftAlone != null : change.isOnlyUse()) {
       return;
     }
-    if (isLeftAlone.test(change)) {
+    if (leftAlone != null && leftAlone.affects(change)) {
+      leased.add(change.key());
+    } else {
+      batches.add(change, change.key(), change.before(), change.after());
+    }
+  }
+
+  public void flush() {
+    batches.flush();
+  }
+
+  private void undoAll(List<KeyDifference> changes) {
+    var past = then.traces(traced(changes, KeyDifference::before));
+    var present = now.traces(traced(changes, KeyDifference::after));
+    changes.forEach(each -> revert(each, past.apply(each.key()), present.apply(each.key())));
+  }
+
+  private static List<Key> traced(
+      List<KeyDifference> changes, Function<KeyDifference, @Nullable KeyContent> side) {
+    return changes.stream()
+        .filter(each -> KeyContent.needsTrace(side.apply(each)))
+        .map(KeyDifference::key)
+        .toList();
+  }
+
+  private void revert(KeyDifference change, LeaseTrace past, LeaseTrace present) {
+    KeyContent wanted = lifetimes.restored(change.before(), past);
+    if (wanted != null && wanted.content() instanceof Counter counter) {
+      if (past.claimed().isEmpty()) {
+        untraced.add(change.key());
+        return;
+      }
+      wanted = KeyContent.permanent(LiveRows.unclaimed(counter, past.claimed().getAsLong()));
+    }
+    if (leftAlone != null && (past.claimed().orElse(0) != 0 || present.claimed().orElse(0) != 0)) {
       leased.add(change.key());
       return;
     }
-    KeyContent restored = lifetimes.restored(change.before());
-    KeyDifference write = new KeyDifference(change.key(), change.after(), restored);
-    if (write.givesTimeToLive() && write.isOnlyOtherEnd()) {
-      irreversible.add(change.key());
-      return;
+    KeyDifference write = LiveRows.write(change.key(), change.after(), present, wanted);
+    if (LiveRows.keepsItsEnd(write, present)) {
+      if (!change.isOnlyOtherTimeToLive()) {
+        irreversible.add(change.key());
+      }
+    } else if (write.isOnlyOtherTimeToLive() || !write.isOnlyUse()) {
+      writes.accept(write);
     }
-    if (write.givesTimeToLive()) {
-      withTimeToLive.add(change.key());
-    }
-    writes.accept(write);
-  }
-
-  /** The keys that are written with a new time to live. */
-  public NamedKeys withTimeToLive() {
-    return withTimeToLive;
   }
 
   /** Names the keys that were skipped, if any. */
@@ -51,5 +93,9 @@ public final class RevertedKeys {
         say, "left alone, because they depend on a lease: ", "; --expiring reverts them too");
     irreversible.report(
         say, "left alone, because their old lease or time to live cannot return: ", "");
+    untraced.report(
+        say,
+        "left alone, because the store cannot tell their claims at that moment: ",
+        "; --from reads them from a backup");
   }
 }

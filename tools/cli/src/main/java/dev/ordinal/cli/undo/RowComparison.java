@@ -28,7 +28,7 @@ public final class RowComparison {
 
   /**
    * Passes the differences under {@code prefix} to {@code each}, ascending. A key that was written
-   * again with the same content and lease does not differ.
+   * again with the same content and lease does not differ, but one with a new time to live does.
    *
    * @param onKey gets each key of either state, with its earlier content
    */
@@ -61,7 +61,7 @@ public final class RowComparison {
       advance();
     }
     onKey.accept(key, before);
-    if (!before.isSameAs(after)) {
+    if (after == null || before.lease() != after.lease() || !before.isSameAs(after)) {
       each.accept(new KeyDifference(key, before, after));
     }
   }

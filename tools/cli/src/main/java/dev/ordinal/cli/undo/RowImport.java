@@ -1,11 +1,15 @@
 package dev.ordinal.cli.undo;
 
 import dev.ordinal.client.Key;
+import dev.ordinal.client.LeaseTrace;
 import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Snapshot;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Compares imported rows with the store, some at a time. Of two equal keys, the later counts. */
 public final class RowImport {
@@ -17,6 +21,7 @@ public final class RowImport {
   private final OrdinalClient client;
   private final GuardedWriter writer;
   private final PoolChanges pools;
+  private final TimesToLive times;
   private final Consumer<KeyDifference> each;
   private final Map<Key, KeyContent> wanted = new LinkedHashMap<>();
   private long bytes;
@@ -28,7 +33,12 @@ public final class RowImport {
    * @param pools forgets a key that is read again
    */
   public RowImport(
-      OrdinalClient client, GuardedWriter writer, PoolChanges pools, Consumer<KeyDifference> each) {
+      OrdinalClient client,
+      GuardedWriter writer,
+      PoolChanges pools,
+      TimesToLive times,
+      Consumer<KeyDifference> each) {
+    this.times = times;
     this.client = client;
     this.writer = writer;
     this.pools = pools;
@@ -39,7 +49,7 @@ public final class RowImport {
     wanted.put(
         line.key(),
         line.expires()
-            ? KeyContent.withTimeToLive(line.content())
+            ? KeyContent.withTimeToLive(line.content(), times.millis(line.ttlMillis()))
             : KeyContent.permanent(line.content()));
     bytes += KeyWrite.size(line.content());
     if (wanted.size() == KEYS_MAX || bytes >= BYTES_MAX) {
@@ -52,13 +62,23 @@ public final class RowImport {
     if (wanted.keySet().stream().anyMatch(writer::isPending)) {
       writer.flush();
     }
-    Map<Key, LeasedRow> present = client.snapshot().getAllWithLeases(wanted.keySet());
+    Snapshot now = client.snapshot();
+    Map<Key, LeasedRow> present = now.getAllWithLeases(wanted.keySet());
+    List<Key> dependent =
+        present.keySet().stream()
+            .filter(key -> KeyContent.needsTrace(KeyContent.of(present.get(key))))
+            .toList();
+    Function<Key, LeaseTrace> traces = LeaseTrace.of(client, now, dependent);
     wanted.forEach((key, after) -> {
       KeyContent before = KeyContent.of(present.get(key));
       pools.forget(key);
       pools.noteSource(key, after);
-      KeyDifference difference = new KeyDifference(key, before, after);
-      if (!KeyContent.isName(after) && !difference.isOnlyUse() && !difference.isOnlyOtherEnd()) {
+      KeyDifference difference = LiveRows.write(key, before, traces.apply(key), after);
+      boolean isNeeded =
+          difference.isOnlyOtherEnd()
+              ? !LiveRows.keepsItsEnd(difference, traces.apply(key))
+              : !KeyContent.isName(after) && !difference.isOnlyUse();
+      if (isNeeded) {
         each.accept(difference);
       }
     });

@@ -23,6 +23,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -42,8 +43,13 @@ public final class RowLines {
 
   private RowLines() {}
 
-  /** What one line says. A key that {@code expires} had a lease or a time to live. */
-  public record Line(Key key, Content content, boolean expires) {
+  /**
+   * What one line says.
+   *
+   * @param expires whether the key had a lease or a time to live
+   * @param ttlMillis what was left of that, if the line has it
+   */
+  public record Line(Key key, Content content, boolean expires, OptionalLong ttlMillis) {
     /** Whether it is a pool, or has allocations. */
     public boolean usesPools() {
       return content instanceof Value value
@@ -61,7 +67,7 @@ public final class RowLines {
                   AllocationKind.of(each)
                       .demand(each.amounts(), rename.apply(each.pools().getFirst())))
               .toList();
-      return new Line(key, StoredValues.holding(value, renamed), expires);
+      return new Line(key, StoredValues.holding(value, renamed), expires, ttlMillis);
     }
   }
 
@@ -145,7 +151,15 @@ public final class RowLines {
     requireOnly(
         line,
         "a line",
-        List.of("key", "value", "counter", "pool", "allocations", "expires", "modifiedAt"));
+        List.of(
+            "key",
+            "value",
+            "counter",
+            "pool",
+            "allocations",
+            "expires",
+            "ttlMillis",
+            "modifiedAt"));
     if (line.has("modifiedAt")) {
       long _ = number(line, "a line", "modifiedAt");
     }
@@ -164,15 +178,32 @@ public final class RowLines {
       throw new IllegalArgumentException(
           "%s is a held lock, which would never be released; remove this line".formatted(key));
     }
-    boolean expires = flag(line, "a line", "expires");
+    OptionalLong ttlMillis = ttlMillis(line);
+    boolean expires = flag(line, "a line", "expires") || ttlMillis.isPresent();
     if (expires && !line.has("value")) {
-      throw new IllegalArgumentException("only a line with a value can have 'expires'");
+      throw new IllegalArgumentException(
+          "only a line with a value can have 'expires' or 'ttlMillis'");
     }
     if (!expires && KeyContent.reserves(KeyContent.permanent(content))) {
       throw new IllegalArgumentException(
-          "%s holds a reservation, which must end; add \"expires\": true".formatted(key));
+          "%s holds a reservation, which must end; add \"ttlMillis\" or \"expires\": true"
+              .formatted(key));
     }
-    return new Line(key, content, expires);
+    return new Line(key, content, expires, ttlMillis);
+  }
+
+  private static OptionalLong ttlMillis(JsonNode line) {
+    if (!line.has("ttlMillis")) {
+      return OptionalLong.empty();
+    }
+    long millis = number(line, "a line", "ttlMillis");
+    if (millis < 1) {
+      throw new IllegalArgumentException("'ttlMillis' must be at least 1, but is " + millis);
+    }
+    if (line.has("expires") && !flag(line, "a line", "expires")) {
+      throw new IllegalArgumentException("a line with 'ttlMillis' cannot have \"expires\": false");
+    }
+    return OptionalLong.of(millis);
   }
 
   private static Content content(JsonNode line) {

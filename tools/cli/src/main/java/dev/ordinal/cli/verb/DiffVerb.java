@@ -59,7 +59,16 @@ public final class DiffVerb extends StoreVerb {
         Snapshot rows = client.snapshot(Consistency.at(after.order()));
         var _ = PastOptions.isSameHistory(before, rows, store);
         RowProgress compared = new RowProgress("keys compared", store::say);
-        RowComparison.compare(before, rows, prefix, (_, _) -> compared.run(), lines);
+        RowComparison.compare(
+            before,
+            rows,
+            prefix,
+            (_, _) -> compared.run(),
+            change -> {
+              if (!change.isOnlyOtherTimeToLive()) {
+                lines.accept(change);
+              }
+            });
       }
       store.say(lines.finish().toString());
     }

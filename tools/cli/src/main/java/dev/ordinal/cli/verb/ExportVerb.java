@@ -8,15 +8,24 @@ import dev.ordinal.cli.print.Shown;
 import dev.ordinal.cli.undo.ExpiringKeys;
 import dev.ordinal.cli.undo.GuardedWriter;
 import dev.ordinal.cli.undo.HistoryHold;
+import dev.ordinal.cli.undo.KeyContent;
+import dev.ordinal.cli.undo.LiveRows;
 import dev.ordinal.cli.undo.NamedKeys;
 import dev.ordinal.cli.undo.PastRows;
+import dev.ordinal.cli.undo.RowBatches;
 import dev.ordinal.cli.undo.RowComparison;
 import dev.ordinal.cli.undo.RowProgress;
+import dev.ordinal.client.Content;
+import dev.ordinal.client.Counter;
+import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
+import dev.ordinal.client.LeaseTrace;
 import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Row;
 import dev.ordinal.terminal.MomentArgument;
+import java.util.List;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,9 +53,16 @@ public final class ExportVerb extends StoreVerb {
       description = "Only keys that start with this. Default: all keys but the access rules.")
   private String prefix = "";
 
+  private final NamedKeys leftOut = new NamedKeys();
+  private final NamedKeys withoutTime = new NamedKeys();
+  private final NamedKeys withoutClaims = new NamedKeys();
+  private final NamedKeys untraced = new NamedKeys();
+  private final NamedKeys dependent = new NamedKeys();
+
   private record Line(
       @JsonUnwrapped Shown.Entry row,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean expires) {}
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean expires,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) long ttlMillis) {}
 
   @Override
   ExitCode run(OrdinalClient client, Printer out) {
@@ -58,10 +74,7 @@ public final class ExportVerb extends StoreVerb {
       locks.ifAllowed(
           "elections are exported like other keys: finding them needs 'read' on ordinal/campaign/",
           () -> locks.addElections(rows));
-      NamedKeys leftOut = new NamedKeys();
-      NamedKeys expiring = new NamedKeys();
-      NamedKeys dependent = new NamedKeys();
-      KeyRange range = RowComparison.under(prefix);
+      RowBatches<LeasedRow> batches = new RowBatches<>(batch -> print(batch, rows, out, exported));
       rows.scan(
           prefix,
           leased -> {
@@ -71,30 +84,72 @@ public final class ExportVerb extends StoreVerb {
             }
             if (locks.contains(row)) {
               leftOut.add(row.key());
-              return;
+            } else {
+              batches.add(leased, row.key(), KeyContent.of(leased));
             }
-            boolean expires = leased.lease() != LeasedRow.NO_LEASE;
-            if (expires) {
-              expiring.add(row.key());
-            }
-            if (!row.demands().stream()
-                .allMatch(each -> each.isExclusive() || range.contains(each.pools().getFirst()))) {
-              dependent.add(row.key());
-            }
-            out.writeLine(Printer.json(new Line(Shown.Entry.of(row), expires)));
-            exported.run();
           });
+      batches.flush();
       out.flush();
-      leftOut.report(store::say, "left out, because they are locks or elections: ", "");
-      expiring.report(store::say, "an import gives these expiring keys a new time to live: ", "");
-      dependent.report(store::say, "an import of these keys needs pools outside the prefix: ", "");
+      report();
       store.say(
-          "exported %,d %s at %s, without leases, times to live and claims"
+          "exported %,d %s at %s"
               .formatted(
                   exported.count(),
                   exported.count() == 1 ? "key" : "keys",
                   Moments.text(rows.moment())));
     }
-    return ExitCode.OK;
+    return untraced.count() == 0 ? ExitCode.OK : ExitCode.REFUSED;
+  }
+
+  private void print(List<LeasedRow> batch, PastRows rows, Printer out, RowProgress exported) {
+    Function<Key, LeaseTrace> traces =
+        rows.traces(
+            batch.stream()
+                .filter(each -> KeyContent.needsTrace(KeyContent.of(each)))
+                .map(each -> each.row().key())
+                .toList());
+    for (LeasedRow each : batch) {
+      LeaseTrace trace = traces.apply(each.row().key());
+      if (each.row().content() instanceof Counter && trace.claimed().isEmpty()) {
+        untraced.add(each.row().key());
+      } else {
+        out.writeLine(Printer.json(line(each, trace)));
+        exported.run();
+      }
+    }
+  }
+
+  private Line line(LeasedRow leased, LeaseTrace trace) {
+    Row row = leased.row();
+    KeyRange range = RowComparison.under(prefix);
+    if (!row.demands().stream()
+        .allMatch(each -> each.isExclusive() || range.contains(each.pools().getFirst()))) {
+      dependent.add(row.key());
+    }
+    boolean expires = leased.lease() != LeasedRow.NO_LEASE;
+    if (expires && trace.remainingMillis().isEmpty()) {
+      withoutTime.add(row.key());
+    }
+    Content content = row.content();
+    if (content instanceof Counter counter && trace.claimed().orElse(0) != 0) {
+      withoutClaims.add(row.key());
+      content = LiveRows.unclaimed(counter, trace.claimed().getAsLong());
+    }
+    return new Line(
+        Shown.Entry.of(row.key(), content, row.modifiedAt().value()),
+        expires || trace.remainingMillis().isPresent(),
+        trace.remainingMillis().orElse(0));
+  }
+
+  private void report() {
+    leftOut.report(store::say, "left out, because they are locks or elections: ", "");
+    withoutTime.report(
+        store::say, "an import needs --ttl, because the time of these keys is unknown: ", "");
+    withoutClaims.report(store::say, "these counters are exported without their claims: ", "");
+    dependent.report(store::say, "an import of these keys needs pools outside the prefix: ", "");
+    untraced.report(
+        store::say,
+        "the export lacks these counters, because the store cannot tell their claims: ",
+        "; choose a moment since its upgrade to 0.10, or a backup with --from");
   }
 }

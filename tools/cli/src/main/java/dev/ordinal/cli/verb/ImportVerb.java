@@ -10,7 +10,9 @@ import dev.ordinal.cli.undo.PoolLimits;
 import dev.ordinal.cli.undo.RowImport;
 import dev.ordinal.cli.undo.RowLines;
 import dev.ordinal.cli.undo.RowProgress;
+import dev.ordinal.cli.undo.SharedTimes;
 import dev.ordinal.cli.undo.SparedRows;
+import dev.ordinal.cli.undo.TimesToLive;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Value;
@@ -66,6 +68,8 @@ public final class ImportVerb extends StoreVerb {
 
   private final NamedKeys expiring = new NamedKeys();
   private final NamedKeys freed = new NamedKeys();
+  private final NamedKeys withoutTime = new NamedKeys();
+  private final SharedTimes shared = new SharedTimes();
   private long keys;
 
   @Override
@@ -73,8 +77,8 @@ public final class ImportVerb extends StoreVerb {
     try (RereadInput input = RereadInput.open(file);
         PoolChanges pools = new PoolChanges(client, poolsOfFile::contains)) {
       checkLines(client, input);
-      GuardedWriter writer =
-          new GuardedWriter(client, Map.of("cause", "import"), timeToLive.tenure());
+      TimeToLiveOption.requireNone(withoutTime, store);
+      GuardedWriter writer = new GuardedWriter(client, Map.of("cause", "import"), shared);
       Applying.Differences differences =
           each -> {
             if (limits != null && !dryRun) {
@@ -83,7 +87,12 @@ public final class ImportVerb extends StoreVerb {
             SparedRows spared = new SparedRows(added);
             compare(
                 input,
-                new RowImport(client, writer, pools, spared.skipping(each.andThen(this::note))));
+                new RowImport(
+                    client,
+                    writer,
+                    pools,
+                    timeToLive.times(),
+                    spared.skipping(each.andThen(this::note))));
             spared.report(store::say);
             timeToLive.report(expiring, store::say);
             freed.report(
@@ -113,9 +122,23 @@ public final class ImportVerb extends StoreVerb {
 
   private void checkLines(OrdinalClient client, RereadInput input) throws IOException {
     RowProgress checked = new RowProgress("keys checked", store::say);
-    Consumer<RowLines.Line> check = line -> checkLine(client, line);
+    TimesToLive times = timeToLive.times();
+    Consumer<RowLines.Line> check =
+        line -> {
+          checkTime(line, times);
+          checkLine(client, line);
+        };
     RowLines.read(input.name(), input.first(), this::renamed, check.andThen(_ -> checked.run()));
     keys = checked.count();
+  }
+
+  private void checkTime(RowLines.Line line, TimesToLive times) {
+    if (line.expires()) {
+      shared.expectRow();
+      if (times.millis(line.ttlMillis()) == 0) {
+        withoutTime.add(line.key());
+      }
+    }
   }
 
   private void checkLine(OrdinalClient client, RowLines.Line line) {
@@ -136,7 +159,7 @@ public final class ImportVerb extends StoreVerb {
       throws IOException {
     try (PoolChanges trial = new PoolChanges(client, poolsOfFile::contains)) {
       var keepingPools = new SparedRows(added).skipping(trial.holdingBack(_ -> {}));
-      compare(input, new RowImport(client, writer, trial, keepingPools));
+      compare(input, new RowImport(client, writer, trial, timeToLive.times(), keepingPools));
       trial.check();
     }
   }

@@ -5,12 +5,16 @@ import dev.ordinal.cli.print.Printer;
 import dev.ordinal.cli.undo.ExpiringKeys;
 import dev.ordinal.cli.undo.GuardedWriter;
 import dev.ordinal.cli.undo.HistoryHold;
+import dev.ordinal.cli.undo.KeyContent;
+import dev.ordinal.cli.undo.KeyDifference;
 import dev.ordinal.cli.undo.Lifetimes;
+import dev.ordinal.cli.undo.NamedKeys;
 import dev.ordinal.cli.undo.PastRows;
 import dev.ordinal.cli.undo.PoolChanges;
 import dev.ordinal.cli.undo.RevertedKeys;
 import dev.ordinal.cli.undo.RowComparison;
 import dev.ordinal.cli.undo.RowProgress;
+import dev.ordinal.cli.undo.SharedTimes;
 import dev.ordinal.cli.undo.SparedRows;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
@@ -25,6 +29,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -57,7 +63,7 @@ public final class RevertVerb extends StoreVerb {
       names = "--expiring",
       description =
           "Also revert the keys that are known to depend on a lease, such as locks. They return to"
-              + " their lease if it is alive, and otherwise get a time to live.")
+              + " their lease if it is alive, and otherwise get the time that they had left.")
   private boolean withExpiring;
 
   @Mixin private TimeToLiveOption timeToLive = new TimeToLiveOption();
@@ -83,6 +89,9 @@ public final class RevertVerb extends StoreVerb {
       paramLabel = "PREFIX",
       description = "Revert the keys that start with this.")
   private String prefix = "";
+
+  /** Whether either moment has a key under the prefix. */
+  private boolean hasKeys;
 
   @Override
   ExitCode run(OrdinalClient client, Printer out) throws IOException {
@@ -115,11 +124,11 @@ public final class RevertVerb extends StoreVerb {
           keys.addElections(PastRows.retained(client, new StoreMoment(now, Optional.empty())));
         });
     keys.ifAllowed(
-        "claims of live leases are reverted too: finding them needs 'admin' on all keys",
+        "keys leased before feature level 0.3 are reverted too: finding them needs 'admin'",
         () -> keys.addLeased(client, prefix));
     if (!past.isBackup()) {
       keys.ifAllowed(
-          "expired claims return: finding them needs 'subscribe' on the prefix",
+          "keys leased before feature level 0.3 can return: finding them needs 'subscribe'",
           () -> keys.addExpired(client, prefix, target.moment().order(), now));
     }
   }
@@ -155,24 +164,29 @@ public final class RevertVerb extends StoreVerb {
     if (!withExpiring) {
       findExpiring(expiring, client, target, present.order());
     }
-    store.say(
-        "counters are written back without claims; --exclude leaves out prefixes that use them");
+    SharedTimes shared = new SharedTimes();
     GuardedWriter writer =
-        new GuardedWriter(
-            client, Map.of("cause", "revert", "to", to.toString()), timeToLive.tenure());
-    Lifetimes lifetimes = new Lifetimes(client, target.history().equals(present.history()));
+        new GuardedWriter(client, Map.of("cause", "revert", "to", to.toString()), shared);
+    Lifetimes lifetimes =
+        new Lifetimes(client, target.history().equals(present.history()), timeToLive.times());
+    PastRows now = PastRows.retained(client, new StoreMoment(present.order(), Optional.empty()));
     try (PoolChanges pools = new PoolChanges(client, included())) {
+      Function<Consumer<KeyDifference>, RevertedKeys> find =
+          writes -> {
+            RevertedKeys keys =
+                new RevertedKeys(withExpiring ? null : expiring, lifetimes, target, now, writes);
+            findChanges(target, present, pools, keys);
+            return keys;
+          };
       Applying.Differences differences =
           each -> {
+            NamedKeys timed = withExpiring ? checkTimes(find, shared) : new NamedKeys();
             SparedRows spared = new SparedRows(prefix);
-            RevertedKeys keys =
-                new RevertedKeys(
-                    withExpiring ? _ -> false : expiring::affects,
-                    lifetimes,
-                    spared.skipping(each));
-            findChanges(target, present, pools, keys);
-            keys.report(store::say);
-            timeToLive.report(keys.withTimeToLive(), store::say);
+            find.apply(spared.skipping(each)).report(store::say);
+            if (!hasKeys && !all) {
+              store.say("no key starts with '%s' at either moment".formatted(Printable.of(prefix)));
+            }
+            timeToLive.report(timed, store::say);
             spared.report(store::say);
           };
       Applying applying = new Applying(store, out, writer, pools);
@@ -183,6 +197,24 @@ public final class RevertVerb extends StoreVerb {
               "run it again with --to %s to revert the rest; --exclude leaves keys out"
                   .formatted(to));
     }
+  }
+
+  /** Compares once without writing, and returns the keys that will get a time to live. */
+  private NamedKeys checkTimes(
+      Function<Consumer<KeyDifference>, RevertedKeys> find, SharedTimes shared) {
+    NamedKeys timed = new NamedKeys();
+    NamedKeys withoutTime = new NamedKeys();
+    Consumer<KeyDifference> count =
+        write -> {
+          KeyContent after = write.after();
+          if (after != null && after.hasTimeToLive()) {
+            shared.expectRow();
+            (after.ttlMillis() == 0 ? withoutTime : timed).add(write.key());
+          }
+        };
+    RevertedKeys _ = find.apply(new SparedRows(prefix).skipping(count));
+    TimeToLiveOption.requireNone(withoutTime, store);
+    return timed;
   }
 
   private Predicate<Key> included() {
@@ -213,8 +245,7 @@ public final class RevertVerb extends StoreVerb {
             keys.undo(change);
           }
         });
-    if (compared.count() == 0 && !all) {
-      store.say("no key starts with '%s' at either moment".formatted(Printable.of(prefix)));
-    }
+    keys.flush();
+    hasKeys = compared.count() > 0;
   }
 }

@@ -13,6 +13,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,8 +38,12 @@ class RowLinesTest {
     for (String mark : List.of("", "\ufeff")) {
       assertThat(read((mark + TEXT).getBytes(charset)))
           .containsExactly(
-              new RowLines.Line(Key.of("\u010a\u0a01"), Value.of(new byte[] {-1, 0}), false),
-              new RowLines.Line(Key.of("c"), new Counter(1, 0, 2), false));
+              new RowLines.Line(
+                  Key.of("\u010a\u0a01"),
+                  Value.of(new byte[] {-1, 0}),
+                  false,
+                  OptionalLong.empty()),
+              new RowLines.Line(Key.of("c"), new Counter(1, 0, 2), false, OptionalLong.empty()));
       assertThat(read(mark.getBytes(charset))).isEmpty();
     }
   }
@@ -67,6 +72,8 @@ class RowLinesTest {
         "{'key':'a','value':'',"
             + "'allocations':[{'pool':'n','amounts':{'c':1},'kind':'name'}]}|have amounts",
         "{'key':'a','value':'','allocations':[{'pool':'n','kind':'forced'}]}|'kind' must be",
+        "{'key':'a','value':'','ttlMillis':0}|at least 1",
+        "{'key':'a','value':'','ttlMillis':1,'expires':false}|cannot have",
         "{'key':'a','pool':{'capacity':{}},'expires':true}|only a line with a value",
         "{'key':'a','pool':{'capacity':{},'reserved':{'c':1}}}|must include 'reserved'",
         "{'key':'a','pool':{'capacity':{'c':1},'exclusive':true}}|is a name",
