@@ -15,8 +15,8 @@ import picocli.CommandLine.Option;
         "Forces a new one-node cluster from this replica after a permanent loss of"
             + " quorum. Commits that only the lost voters had are lost. Without"
             + " --accept-loss, it only prints this replica's log position. Choose the"
-            + " replica with the highest accepted ballot, then the most slots, and recover"
-            + " no other.",
+            + " one replica with the highest accepted ballot, then the most slots. Order IDs"
+            + " jump ahead, as after a restore.",
     mixinStandardHelpOptions = true)
 final class UnsafeRecoverCommand implements Runnable {
   @Option(
@@ -46,8 +46,8 @@ final class UnsafeRecoverCommand implements Runnable {
 
   private static void instruct(UnsafeRecovery.Survivor alone, UUID history) {
     System.out.printf(
-        "node %d goes on alone, in history %s. Start its server. Never start"
-            + " another%nformer member on its old disk. Format each of them again, in an"
+        "node %d goes on alone, in history %s. Start its server. The"
+            + " other%nformer members stop when they reach it. Format each of them again, in an"
             + " empty directory:%n  ordinal format --cluster %s --join --history %s"
             + " --profile %s --node N --dir DIR%nStart each, with its TLS"
             + " options and this node's address for peers:%n"

@@ -14,6 +14,8 @@ import dev.ordinal.consensus.log.Opened;
 import dev.ordinal.consensus.log.RocksLog;
 import dev.ordinal.consensus.quorum.Configuration;
 import dev.ordinal.proto.store.v1.ReadRequest;
+import dev.ordinal.server.config.Profile;
+import dev.ordinal.server.data.Formatting;
 import dev.ordinal.server.testing.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,6 +72,25 @@ class ReturningNodeIT {
 
       List.of(1, 2, 3).forEach(cluster::start);
       await().until(() -> !DataDirectory.identify(cluster.dir(victim)).disk().equals(before));
+      awaitReturn(cluster, victim);
+    }
+  }
+
+  @Test
+  void aNodeThatIsFormattedAsAFounderAgainVotesOnlyWithANewDisk() throws IOException {
+    try (TestCluster cluster = TestCluster.start(folder, 3)) {
+      int victim = cluster.aFollower();
+      fill(cluster, "before");
+      long order = cluster.status(cluster.awaitLeader()).getCurrentOrder();
+      await().until(() -> cluster.status(victim).getCurrentOrder() >= order);
+      cluster.stop(victim);
+      Path dir = cluster.dir(victim);
+      Files.move(dir, folder.resolve("lost"));
+      Formatting.founder(dir, cluster.id(), victim, cluster.members(), Profile.SMALL);
+      var founding = DataDirectory.identify(dir).disk();
+
+      cluster.start(victim);
+      await().ignoreExceptions().until(() -> !DataDirectory.identify(dir).disk().equals(founding));
       awaitReturn(cluster, victim);
     }
   }

@@ -5,8 +5,8 @@ import dev.ordinal.chaos.history.History;
 import dev.ordinal.chaos.history.Judges;
 import dev.ordinal.consensus.core.Quota;
 import dev.ordinal.consensus.core.Settings;
+import dev.ordinal.journal.backup.Beginnings;
 import dev.ordinal.journal.store.StorageFailure;
-import dev.ordinal.server.backup.Restore;
 import dev.ordinal.simulation.conditions.Chance;
 import dev.ordinal.simulation.conditions.Conditions;
 import dev.ordinal.simulation.conditions.NamedConditions;
@@ -43,7 +43,7 @@ public record SystemRun(
     Conditions conditions = fit(Swarm.draw(chance.split()));
     Trace trace = new Trace(lines);
     // Some histories begin where a restore would put them (I12).
-    long begin = Math.floorMod(seed, 4) == 3 ? Restore.ORDER_MARGIN : 0;
+    long begin = Math.floorMod(seed, 4) == 3 ? Beginnings.ORDER_MARGIN : 0;
     StoreApplication application =
         new StoreApplication(conditions, chance.split(), trace, begin, seed);
     String wrong;

@@ -31,8 +31,6 @@ public record Head(
     Retention retention,
     StoreSettings settings,
     WallTimes times) {
-  private static final long SESSIONS_UNHEARD_MAX = 1L << 32;
-
   public Head {
     if (retention.floor() > order.order()) {
       throw new IllegalStateException(
@@ -54,16 +52,6 @@ public record Head(
         Retention.initial(RetentionPolicy.STANDARD),
         StoreSettings.INITIAL,
         WallTimes.NONE);
-  }
-
-  /**
-   * The same state with the history ID {@code other}. Skips a range of session IDs, because clients
-   * may still use sessions that the old history opened after this state.
-   */
-  public Head in(long other) {
-    long opened = sessionsOpened + SESSIONS_UNHEARD_MAX;
-    return new Head(
-        other, slot, order, horizon, clock, leasesMade, opened, retention, settings, times);
   }
 
   /** The head after one more order ID. */

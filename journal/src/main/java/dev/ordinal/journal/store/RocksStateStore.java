@@ -84,13 +84,10 @@ public final class RocksStateStore extends RowStateStore {
   }
 
   /**
-   * Changes the history ID of the state in {@code dir} to that of {@code owner}. The cluster must
-   * be the same.
-   *
-   * @throws StateRefused as {@link #open}
+   * The owner that the state in {@code dir} has if it differs from {@code owner} only in history.
    */
-  public static void enterHistory(Path dir, StateOwner owner) {
-    StateDirectory.enterHistory(dir, owner);
+  public static StateOwner inItsHistory(Path dir, StateOwner owner) {
+    return new StateOwner(owner.cluster(), StateDirectory.historyIn(dir, owner));
   }
 
   /** Lists the immutable files, for scrubbing. A compaction may delete them at any time. */

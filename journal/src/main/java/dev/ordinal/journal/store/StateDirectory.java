@@ -89,26 +89,10 @@ final class StateDirectory {
     return value;
   }
 
-  static void enterHistory(Path dir, StateOwner owner) {
-    StateOwner present = new StateOwner(owner.cluster(), historyIn(dir, owner));
-    try (RocksDatabase database = open(dir, present, StateMemory.SMALL)) {
-      raiseFormat(database, present);
-      Head head = MetaBytes.head(formatted(dir, database, MetaBytes.HEAD_ROW)).in(owner.history());
-      database.write(
-          new RowBatch()
-              .put(
-                  StateFamily.META,
-                  MetaBytes.OWNER_ROW,
-                  MetaBytes.encode(owner, head.settings().level()))
-              .put(StateFamily.META, MetaBytes.HEAD_ROW, MetaBytes.encode(head)));
-      database.flush();
-    }
-  }
-
   /**
    * The history ID in {@code dir}. If it is unreadable, that of {@code owner}: opening will fail.
    */
-  private static long historyIn(Path dir, StateOwner owner) {
+  static long historyIn(Path dir, StateOwner owner) {
     try (RocksDatabase database = RocksDatabase.view(dir, StateMemory.SMALL)) {
       byte[] row = database.get(StateFamily.META, MetaBytes.OWNER_ROW);
       if (row == null || MetaBytes.format(row) > MetaBytes.FORMAT) {

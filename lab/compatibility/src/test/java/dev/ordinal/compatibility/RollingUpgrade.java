@@ -8,12 +8,12 @@ import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.journal.backup.Beginnings;
 import dev.ordinal.local.Digests;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.proto.backup.v1.ChangeBatch;
 import dev.ordinal.proto.backup.v1.StateDigest;
-import dev.ordinal.server.backup.Restore;
 import dev.ordinal.server.backup.RestorePlan;
 import dev.ordinal.server.testing.SavedStore;
 import dev.ordinal.server.testing.TestCluster;
@@ -99,7 +99,7 @@ final class RollingUpgrade {
     try (TestCluster restored =
             TestCluster.startOn(folder.resolve("restored"), 1, made -> restore(saved, made));
         OrdinalClient client = Store.connect(restored.addresses())) {
-      assertThat(Past.rows(client, saved.end() + Restore.ORDER_MARGIN))
+      assertThat(Past.rows(client, saved.end() + Beginnings.ORDER_MARGIN))
           .map(Past::withoutOrder)
           .isEqualTo(rows.map(Past::withoutOrder).toList());
       assertThat(Past.settings(client))

@@ -2,9 +2,15 @@ package dev.ordinal.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import dev.ordinal.client.tls.TlsSettings;
+import dev.ordinal.consensus.log.DataDirectory;
+import dev.ordinal.journal.state.LeaseHeader;
+import dev.ordinal.journal.store.RocksStateStore;
+import dev.ordinal.journal.store.StateMemory;
+import dev.ordinal.journal.store.StateOwner;
 import dev.ordinal.local.Ports;
 import dev.ordinal.proto.etcd.DeleteRangeRequest;
 import dev.ordinal.proto.etcd.KVGrpc;
@@ -19,6 +25,7 @@ import dev.ordinal.proto.etcd.RangeResponse;
 import dev.ordinal.proto.etcd.TxnRequest;
 import dev.ordinal.server.certificate.CertificateFolder;
 import dev.ordinal.server.certificate.CertificateSubject;
+import dev.ordinal.server.data.Formatting;
 import dev.ordinal.server.testing.TestCluster;
 import io.grpc.Channel;
 import java.io.IOException;
@@ -27,6 +34,7 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -165,6 +173,21 @@ class EtcdImportIT {
           .filteredOn(pair -> pair.getKey().toStringUtf8().equals("key/1"))
           .extracting(KeyValue::getVersion)
           .containsExactly(3L);
+    }
+  }
+
+  @Test
+  void aLeaseKeepsWhatRemainedOfIt() {
+    var unused = LeaseTimeToLiveRequest.newBuilder().setID(LEASE_WITHOUT_KEYS).build();
+    await().until(() -> leases(etcd.channel()).leaseTimeToLive(unused).getTTL() < 3_597);
+    long left = leases(etcd.channel()).leaseTimeToLive(unused).getTTL();
+    importFrom(etcd.url(), "--replicas=1").endedWith(0);
+
+    Path node = data.resolve("node-1");
+    StateOwner owner = Formatting.owner(DataDirectory.identify(node));
+    try (var state = RocksStateStore.open(node.resolve("state"), owner, StateMemory.SMALL)) {
+      LeaseHeader lease = Objects.requireNonNull(state.leaseHeader(LEASE_WITHOUT_KEYS));
+      assertThat(lease.remainingMillis(0)).isBetween(60_001L, (left + 1) * 1000);
     }
   }
 

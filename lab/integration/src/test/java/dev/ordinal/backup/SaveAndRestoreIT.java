@@ -23,8 +23,8 @@ import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.journal.backup.Beginnings;
 import dev.ordinal.proto.backup.v1.BasePart;
-import dev.ordinal.server.backup.Restore;
 import dev.ordinal.server.testing.TestCluster;
 import dev.ordinal.terminal.MomentArgument;
 import java.io.IOException;
@@ -138,7 +138,7 @@ class SaveAndRestoreIT {
         OrdinalClient reader = OrdinalClient.connect(restored.addresses())) {
       assertThat(reader.snapshot().scan(KeyRange.prefix(ALL))).isEqualTo(rowsAt(middle - 5));
       assertThat(reader.snapshot().order().value())
-          .isGreaterThanOrEqualTo(last + Restore.ORDER_MARGIN);
+          .isGreaterThanOrEqualTo(last + Beginnings.ORDER_MARGIN);
       assertThat(
               backup("save", saved(), "--addresses", restored.addresses().getFirst()).endedWith(1))
           .contains("history " + client.snapshot().history(), "name a new destination");

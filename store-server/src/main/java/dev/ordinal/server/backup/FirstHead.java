@@ -23,19 +23,13 @@ final class FirstHead {
   /** Not 0, from where a new node would replay the log onto an empty state. */
   static final long SLOT = 1;
 
-  /** Session IDs skip a multiple of this, since clients may still use the lost store's. */
-  private static final long SESSION_GAP = 1L << 32;
-
-  /** The multiple depends on the plan, so two restores of one backup rarely share IDs. */
-  private static final long SESSION_GAPS_MAX = 1 << 16;
-
   private FirstHead() {}
 
   static Head of(RestorePlan plan, Profile profile, long history, BackupReplay state) {
     long order = plan.archiveEnd() + plan.margin();
     Interlude.Settings settings = state.settings();
     Digest start = fingerprint(plan, profile, state);
-    long gaps = 1 + Math.floorMod(ByteBuffer.wrap(start.bytes()).getLong(), SESSION_GAPS_MAX);
+    long seed = ByteBuffer.wrap(start.bytes()).getLong();
     Head restored =
         new Head(
             history,
@@ -44,7 +38,7 @@ final class FirstHead {
             new Horizon(0, profile.horizon()),
             new Clock(state.clockMillis(), 0, 0),
             state.leasesMade(),
-            state.header().getSessionsOpened() + gaps * SESSION_GAP,
+            Beginnings.sessionsAfter(state.header().getSessionsOpened(), seed),
             Retention.initial(settings.retention()),
             new StoreSettings(settings.level(), settings.quotaBytes()),
             new WallTimes(state.timeMillis(), state.timeMillis(), List.of()));

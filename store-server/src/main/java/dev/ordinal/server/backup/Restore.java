@@ -3,6 +3,7 @@ package dev.ordinal.server.backup;
 import dev.ordinal.consensus.entry.EntryHash;
 import dev.ordinal.consensus.entry.LogPoint;
 import dev.ordinal.consensus.log.Identity;
+import dev.ordinal.journal.backup.Beginnings;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.state.LeaseBounds;
 import dev.ordinal.journal.state.LeaseImage;
@@ -17,6 +18,7 @@ import dev.ordinal.server.data.RestoredFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -30,13 +32,7 @@ import java.util.UUID;
  * directory that it has not finished.
  */
 public final class Restore implements BackupSink {
-  /**
-   * The new store's order IDs continue this far above the end of the backup. The lost store may
-   * have given out order IDs, which are also fencing tokens, after that end.
-   */
-  public static final long ORDER_MARGIN = 1_000_000_000_000L;
-
-  private final RestorePlan plan;
+  private RestorePlan plan;
   private final Runnable stepDone;
   private final NavigableMap<Integer, RestoredFolder> folders = new TreeMap<>();
   private final BackupReplay replay;
@@ -50,6 +46,11 @@ public final class Restore implements BackupSink {
    */
   public Restore(RestorePlan plan) {
     this(plan, () -> {});
+  }
+
+  /** The default for {@link RestorePlan#archiveEnd}, if the source ends at {@code last}. */
+  public static long aboveNow(long last) {
+    return Beginnings.above(last, Instant.now());
   }
 
   /** For tests: {@code stepDone} runs after each step that changes a directory. */
@@ -101,6 +102,14 @@ public final class Restore implements BackupSink {
   public RestoredStore finish() {
     return finish(
         Formatting.founderIdentity(plan.cluster(), folders.firstKey(), plan.members()).historyId());
+  }
+
+  /** The same for a source that has gone on: the margin is added to {@code above}. */
+  public RestoredStore finishAbove(long above) {
+    plan =
+        new RestorePlan(
+            plan.cluster(), plan.members(), plan.folders(), plan.profile(), plan.order(), above);
+    return finish();
   }
 
   /** The same with a chosen history, such as a successor of the saved one. */

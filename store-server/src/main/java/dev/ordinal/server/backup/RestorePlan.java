@@ -1,5 +1,6 @@
 package dev.ordinal.server.backup;
 
+import dev.ordinal.journal.backup.Beginnings;
 import dev.ordinal.server.config.ConfigRefused;
 import dev.ordinal.server.config.Members;
 import dev.ordinal.server.config.Profile;
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param folders by node ID, the data directories to make on this machine
  * @param profile null: that of the saved store
  * @param order the order ID whose state is restored
- * @param archiveEnd the highest order ID that is known to have been given out, in any history
+ * @param archiveEnd must {@linkplain Beginnings#covers cover} every order ID that is known, in any
+ *     history
  * @param margin the new store begins this far above {@code archiveEnd}
  */
 public record RestorePlan(
@@ -44,14 +46,14 @@ public record RestorePlan(
     if (distinct < folders.size()) {
       throw new ConfigRefused("each node needs a directory of its own, got " + folders);
     }
-    if (order < 0 || archiveEnd < order || archiveEnd > END_MAX) {
+    if (order < 0 || !Beginnings.covers(archiveEnd, order) || archiveEnd > END_MAX) {
       throw new ConfigRefused(
           "order ID %d must be from 0 to the backup's end, %d, and that at most 2^62"
               .formatted(order, archiveEnd));
     }
   }
 
-  /** A plan with the margin {@link Restore#ORDER_MARGIN}. */
+  /** A plan with the margin {@link Beginnings#ORDER_MARGIN}. */
   public RestorePlan(
       UUID cluster,
       Members members,
@@ -59,7 +61,7 @@ public record RestorePlan(
       @Nullable Profile profile,
       long order,
       long archiveEnd) {
-    this(cluster, members, folders, profile, order, archiveEnd, Restore.ORDER_MARGIN);
+    this(cluster, members, folders, profile, order, archiveEnd, Beginnings.ORDER_MARGIN);
   }
 
   /** For a source that has given out no order ID after {@code archiveEnd}. */

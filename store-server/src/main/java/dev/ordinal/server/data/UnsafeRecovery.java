@@ -14,8 +14,12 @@ import dev.ordinal.server.config.ConfigRefused;
 import dev.ordinal.server.config.Members;
 import dev.ordinal.server.config.Profile;
 import dev.ordinal.server.config.ServerConfig;
+import dev.ordinal.server.files.Folders;
 import dev.ordinal.server.net.NodeAddress;
 import dev.ordinal.server.replica.LogReplay;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -23,23 +27,29 @@ import java.util.UUID;
 
 /**
  * Forces a new one-node cluster from a stopped replica after a permanent loss of quorum ({@link
- * SoleSurvivor}). The cluster gets a new history ID.
+ * SoleSurvivor}). The cluster gets a new history ID, and a {@link SuccessorState}.
  *
  * <p>Outcomes depend on the history that a transaction read in. So the whole log is first applied
  * in the old history and truncated: no old slot is ever applied in the new one. The recovery can be
- * run again after a crash at any point. No server starts while the identity and the state have
- * different histories.
+ * run again after a crash at any point. No server starts meanwhile: it would go on alone in the old
+ * history, and give out the order IDs of the lost commits.
  */
 public final class UnsafeRecovery {
+  /** This file is written first, and deleted last. */
+  private static final String BEGUN = "recovery.begun";
+
   private final Path dir;
   private final Identity identity;
   private final Profile profile;
+  private final SuccessorState successor;
 
   /** Throws {@link ConfigRefused} if {@code dir} is damaged, and another replica should be used. */
   public UnsafeRecovery(Path dir) {
     this.dir = dir;
     this.identity = DataDirectory.identify(dir);
     this.profile = Formatting.profile(dir);
+    this.successor = new SuccessorState(dir);
+    Replacement.requireNone(dir);
     DamageMarkers markers = new DamageMarkers(dir);
     for (Part part : Part.values()) {
       String why = markers.about(part);
@@ -67,8 +77,20 @@ public final class UnsafeRecovery {
     }
   }
 
+  /** Throws {@link ConfigRefused} if a recovery of {@code dir} has begun and not finished. */
+  public static void requireFinished(Path dir) {
+    if (Files.exists(dir.resolve(BEGUN))) {
+      throw new ConfigRefused(
+          "the recovery of %s has not finished: repeat its command with --accept-loss"
+              .formatted(dir));
+    }
+  }
+
   /** Whether {@link #run} was interrupted in its last step, and only has to be run again. */
   public boolean wasInterrupted() {
+    if (successor.isBuilt()) {
+      return true;
+    }
     try {
       long _ = RocksStateStore.label(state(), owner(identity.historyId())).history();
       return false;
@@ -112,12 +134,19 @@ public final class UnsafeRecovery {
       history = Succession.after(history);
       DataDirectory.enterHistory(dir, history);
     }
-    RocksStateStore.enterHistory(state(), owner(history));
+    try {
+      successor.install(owner(history));
+      Files.deleteIfExists(dir.resolve(BEGUN));
+      Folders.sync(dir);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write the new state in %s: %s".formatted(dir, e), e);
+    }
     return history;
   }
 
   private void decideAlone() {
     try (DataFolder folder = open()) {
+      Folders.replace(dir.resolve(BEGUN), "");
       RecoveredState recovered = folder.recovered();
       var changes = SoleSurvivor.changes(recovered, identity.nodeId(), identity.disk());
       folder.log().write(recovered.writeGroup() + 1, changes);

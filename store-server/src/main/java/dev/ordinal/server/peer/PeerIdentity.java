@@ -7,7 +7,9 @@ import dev.ordinal.proto.peer.v1.Hello;
 import dev.ordinal.proto.peer.v1.Known;
 import dev.ordinal.proto.peer.v1.Start;
 import dev.ordinal.server.net.NodeAddress;
+import io.grpc.Metadata;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * one cluster. Consensus decides whether a peer is a member.
  *
  * @param cluster chosen at random when the cluster was formatted
- * @param history changes with each unsafe recovery, after which order IDs may be reused
+ * @param history changes with each unsafe recovery
  * @param node this replica's ID
  * @param disk the disk that holds its votes
  * @param address its advertised address
@@ -37,6 +39,10 @@ public record PeerIdentity(
   private static final int VERSION_FIRST = 8;
 
   private static final int VERSION = version(FeatureLevel.NEWEST);
+
+  /** In the refusal of a member of the same cluster: the history of the node that refuses. */
+  private static final Metadata.Key<String> HISTORY =
+      Metadata.Key.of("ordinal-history", Metadata.ASCII_STRING_MARSHALLER);
 
   /** The recipient of a hello to a seed address, whose node ID is not known yet. */
   static final int ANYBODY = 0;
@@ -162,6 +168,24 @@ public record PeerIdentity(
   /** The answer to a hello of {@code to}, with what is {@code known} of the members. */
   Hello answer(int to, List<Known> known) {
     return hello(to, Lane.CONTROL).toBuilder().addAllKnown(known).build();
+  }
+
+  /** The trailers for a refusal of {@code hello}. They let a replaced member find out. */
+  Metadata trailersFor(Hello hello) {
+    Metadata trailers = new Metadata();
+    if (hello.getCluster().equals(cluster.toString())) {
+      trailers.put(HISTORY, history.toString());
+    }
+    return trailers;
+  }
+
+  /** The history that a peer has named in {@code trailers}. */
+  static Optional<UUID> historyIn(Metadata trailers) {
+    try {
+      return Optional.ofNullable(trailers.get(HISTORY)).map(UUID::fromString);
+    } catch (IllegalArgumentException noHistory) {
+      return Optional.empty();
+    }
   }
 
   /** Why the sender of {@code hello} is incompatible with this node; null if it is compatible. */

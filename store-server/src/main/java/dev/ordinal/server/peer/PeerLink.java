@@ -16,6 +16,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -66,6 +67,11 @@ final class PeerLink implements AutoCloseable {
      * The peer, with the certificate {@code name}, reports that this node's disk is a stale copy.
      */
     void reportedStale(String name, String why);
+
+    /**
+     * The peer, with the certificate {@code name}, is in {@code history}, and refuses this node.
+     */
+    void refusedIn(String name, UUID history);
 
     /** The connection broke after it had been in use: messages could have been lost. */
     void lost();
@@ -275,6 +281,7 @@ final class PeerLink implements AutoCloseable {
       if (Refusal.isStaleDisk(status)) {
         watch.reportedStale(peerName(), "this node " + status.getDescription());
       }
+      PeerIdentity.historyIn(trailers).ifPresent(history -> watch.refusedIn(peerName(), history));
     }
   }
 }

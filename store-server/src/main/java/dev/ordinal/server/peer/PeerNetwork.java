@@ -30,6 +30,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -81,6 +82,9 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   public interface Watch {
     /** A peer reports that this node's disk is a stale copy, and must not vote. */
     void reportedStale(String why);
+
+    /** A member, which is now in {@code history}, refuses this node. */
+    void refusedIn(UUID history);
 
     /** The state of {@code node} after {@code slot} has {@code digest}. */
     void stateOf(int node, long slot, Digest digest);
@@ -372,6 +376,13 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     public void reportedStale(String name, String why) {
       if (directory.admits(peer, name)) {
         watch.reportedStale(why);
+      }
+    }
+
+    @Override
+    public void refusedIn(String name, UUID history) {
+      if (directory.admits(peer, name)) {
+        watch.refusedIn(history);
       }
     }
 

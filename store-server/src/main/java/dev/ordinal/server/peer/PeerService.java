@@ -14,6 +14,7 @@ import dev.ordinal.server.membership.Claim;
 import dev.ordinal.server.net.EventLoops;
 import dev.ordinal.server.net.NodeAddress;
 import dev.ordinal.server.net.NodesOnly;
+import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
@@ -304,7 +305,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
 
     private void reject(Hello hello, Refusal refusal) {
       warnOnce(hello.getNode(), refusal.why());
-      refuse(refusal);
+      end(refusal.status(), self.trailersFor(hello));
     }
 
     private void receive(PeerFrame frame) {
@@ -368,9 +369,13 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     }
 
     private void end(Status status) {
+      end(status, new Metadata());
+    }
+
+    private void end(Status status, Metadata trailers) {
       ended = true;
       left();
-      answers.onError(status.asRuntimeException());
+      answers.onError(status.asRuntimeException(trailers));
     }
 
     /** The peer redials every second, so only a new reason is logged. */

@@ -10,6 +10,7 @@ import dev.ordinal.journal.store.StorageFailure;
 import dev.ordinal.server.config.ConfigRefused;
 import dev.ordinal.server.data.Damage;
 import dev.ordinal.server.data.Part;
+import dev.ordinal.server.data.Replacement;
 import java.io.UncheckedIOException;
 
 /** The exit codes of a server. */
@@ -24,7 +25,7 @@ public enum ServerExit {
   UNFORMATTED(10),
   /** The directory to format is not empty. */
   NOT_EMPTY(11),
-  /** The data directory belongs to another cluster or node. */
+  /** The data directory belongs to another cluster or node, or to a replaced history. */
   OTHER_OWNER(12),
   /** The data directory was written by another version, in a format that this one cannot read. */
   OTHER_FORMAT(13),
@@ -58,6 +59,7 @@ public enum ServerExit {
   public static ServerExit of(Throwable failure) {
     return switch (failure) {
       case ConfigRefused _ -> USAGE;
+      case Replacement.Replaced _ -> OTHER_OWNER;
       case DirectoryRefused refused -> of(refused.reason());
       case StateRefused refused -> of(refused.reason());
       case Damage damage -> damage.part() == Part.LOG ? DAMAGED : STATE_DAMAGED;

@@ -1,15 +1,20 @@
 package dev.ordinal.server.wiring;
 
 import dev.ordinal.consensus.driver.Halt;
+import dev.ordinal.consensus.log.DataDirectory;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.data.DamageMarkers;
 import dev.ordinal.server.data.Part;
 import dev.ordinal.server.data.Repair;
+import dev.ordinal.server.data.Replacement;
 import dev.ordinal.server.data.RestoredFolder;
 import dev.ordinal.server.data.Stores;
+import dev.ordinal.server.data.Succession;
+import dev.ordinal.server.data.UnsafeRecovery;
 import java.io.UncheckedIOException;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,6 +62,8 @@ public final class ServerSupervisor implements AutoCloseable {
   /** Repairs each part at most once. If it is damaged again at once, the start fails. */
   private StoreServer open() {
     Set<Part> repaired = EnumSet.noneOf(Part.class);
+    Replacement.requireNone(config.node().dir());
+    UnsafeRecovery.requireFinished(config.node().dir());
     while (true) {
       repair.run();
       try {
@@ -93,6 +100,7 @@ public final class ServerSupervisor implements AutoCloseable {
   /** The restart requests of one server. Only the first counts. */
   private final class Restarts implements Restarter {
     private final AtomicBoolean granted = new AtomicBoolean();
+    private final UUID history = DataDirectory.identify(config.node().dir()).historyId();
 
     @Override
     public void restartForSnapshot() {
@@ -114,6 +122,20 @@ public final class ServerSupervisor implements AutoCloseable {
         }
       }
     }
+
+    @Override
+    public void stopIfReplacedBy(UUID other) {
+      if (Succession.replaces(other, history) && granted.compareAndSet(false, true)) {
+        Thread.ofPlatform().name("replaced").start(() -> stopForGood(other));
+      }
+    }
+  }
+
+  /** It does not drain the running calls, which would commit more. */
+  private void stopForGood(UUID successor) {
+    RuntimeException why = Replacement.note(config.node().dir(), successor);
+    LOG.error("{}", why.getMessage());
+    halt.halt(Halt.Reason.UNEXPECTED, why);
   }
 
   /** Uses a new thread, because closing the server joins the requesting one. */

@@ -10,13 +10,14 @@ import dev.ordinal.server.data.Part;
 import dev.ordinal.server.disk.DiskReports;
 import dev.ordinal.server.peer.PeerNetwork;
 import dev.ordinal.server.replica.DigestQuorum;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Exchanges state digests with the peers to detect divergence, and handles their reports about
- * disks.
+ * disks and histories.
  */
 final class StateWatch implements PeerNetwork.Watch {
   private static final Logger LOG = LoggerFactory.getLogger(StateWatch.class);
@@ -63,6 +64,11 @@ final class StateWatch implements PeerNetwork.Watch {
   @Override
   public void reportedStale(String why) {
     repair(Part.LOG, why);
+  }
+
+  @Override
+  public void refusedIn(UUID history) {
+    restarter.stopIfReplacedBy(history);
   }
 
   /** The request syncs a marker, which the consensus thread must not wait for. */

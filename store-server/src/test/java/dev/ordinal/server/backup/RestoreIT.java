@@ -11,7 +11,9 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import dev.ordinal.consensus.log.DataDirectory;
 import dev.ordinal.journal.Journal;
+import dev.ordinal.journal.backup.Beginnings;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.store.RocksStateStore;
@@ -31,6 +33,7 @@ import dev.ordinal.server.config.Members;
 import dev.ordinal.server.config.Profile;
 import dev.ordinal.server.data.Formatting;
 import dev.ordinal.server.data.RestoredFolder;
+import dev.ordinal.server.data.UnsafeRecovery;
 import dev.ordinal.server.files.Folders;
 import dev.ordinal.server.testing.SavedStore;
 import dev.ordinal.server.testing.TestCluster;
@@ -117,8 +120,29 @@ class RestoreIT {
       assertThat(restored)
           .as("order ID %d, -Dordinal.seed=%d", order, SEED)
           .isEqualTo(states.get(order));
-      assertThat(store.firstOrder()).isEqualTo(saved.end() + Restore.ORDER_MARGIN);
+      assertThat(store.firstOrder()).isEqualTo(saved.end() + Beginnings.ORDER_MARGIN);
       assertThat(store.rows()).isEqualTo(restored.rows().size());
+    }
+  }
+
+  @Test
+  void restoresAndRecoveriesKeepTheStateAndEachBeginsAboveAllBefore(@TempDir Path folder) {
+    Path first = folder.resolve("first");
+    long restored = restoreAboveNow(first);
+    var _ = new UnsafeRecovery(first).run();
+    assertThat(LogicalState.in(first, 1)).isEqualTo(states.get(saved.end()));
+    StateOwner owner = Formatting.owner(DataDirectory.identify(first));
+    long recovered = RocksStateStore.label(first.resolve("state"), owner).order().order();
+
+    assertThat(List.of(saved.end(), restored, recovered, restoreAboveNow(folder.resolve("again"))))
+        .isSorted()
+        .doesNotHaveDuplicates();
+  }
+
+  private long restoreAboveNow(Path dir) {
+    try (Restore restore = new Restore(plan(Map.of(1, dir), saved.end()).withoutMargin())) {
+      saved.feed(restore);
+      return restore.finishAbove(Restore.aboveNow(saved.end())).firstOrder();
     }
   }
 
@@ -304,7 +328,7 @@ class RestoreIT {
   @Test
   void nodesThatAreRestoredSeparatelyFormAStoreWithANewHistory(@TempDir Path folder)
       throws IOException {
-    long first = saved.end() + Restore.ORDER_MARGIN;
+    long first = saved.end() + Beginnings.ORDER_MARGIN;
     try (TestCluster store = TestCluster.startOn(folder, 3, this::restoreEachNode)) {
       int leader = store.awaitLeader();
       Journal journal = store.server(leader).replica().journal();

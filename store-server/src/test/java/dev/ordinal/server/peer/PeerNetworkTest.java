@@ -76,6 +76,9 @@ class PeerNetworkTest {
         }
 
         @Override
+        public void refusedIn(UUID history) {}
+
+        @Override
         public void stateOf(int node, long slot, Digest digest) {
           states.add(slot);
         }

@@ -47,7 +47,9 @@ final class EtcdImportVerb extends Verb {
 
   @Option(
       names = "--allow-changes",
-      description = "Finish even if etcd changes meanwhile. The new store lacks these changes.")
+      description =
+          "Finish even if etcd changes meanwhile. The new store lacks these changes,"
+              + " and skips their revisions.")
   private boolean allowsChanges;
 
   @Option(names = "--json", description = "Print JSON.")
@@ -96,11 +98,15 @@ final class EtcdImportVerb extends Verb {
                 + " if only leases expired, add --allow-changes",
             state.revision(), etcdRevision);
       }
-      RestoredStore made = restore.finish();
+      // etcd has given out revisions that the copy lacks, and may give out more.
+      RestoredStore made =
+          etcdRevision == state.revision()
+              ? restore.finish()
+              : restore.finishAbove(Restore.aboveNow(etcdRevision));
       return new Imported(
           "imported",
           made.cluster(),
-          made.firstOrder(),
+          state.revision(),
           etcdRevision,
           made.rows(),
           made.leases(),

@@ -9,14 +9,13 @@ import dev.ordinal.backup.error.BackupException.Kind;
 import dev.ordinal.backup.restore.MomentFinder;
 import dev.ordinal.backup.restore.RestorePoint;
 import dev.ordinal.client.HistoryId;
+import dev.ordinal.journal.backup.Beginnings;
 import dev.ordinal.server.backup.Restore;
 import dev.ordinal.server.backup.RestorePlan;
 import dev.ordinal.server.backup.RestoredStore;
 import dev.ordinal.terminal.MomentArgument;
 import dev.ordinal.terminal.Within;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -52,8 +51,8 @@ final class RestoreVerb extends BackupVerb {
       names = "--above",
       paramLabel = "ORDER_ID",
       description =
-          "The highest order ID that clients may have seen. Default: the end of the backup,"
-              + " or the microseconds since 1970 if those are more.")
+          "New order IDs begin 10^12 above this. Default: the microseconds since 1970, or the"
+              + " end of the backup if the clock is behind it.")
   private @Nullable Long above;
 
   @Within(min = 0)
@@ -85,10 +84,8 @@ final class RestoreVerb extends BackupVerb {
       MomentFinder finder = new MomentFinder(archive, catalog);
       RestorePoint point = finder.find(moment, Objects.requireNonNullElse(baseMax, Long.MAX_VALUE));
       long end = catalog.lastOrder();
-      // The clock puts this store above any that was restored from the same backup before.
-      long micros = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
-      long highest = Objects.requireNonNullElse(above, Math.max(end, micros));
-      if (highest < end) {
+      long highest = Objects.requireNonNullElse(above, Restore.aboveNow(end));
+      if (!Beginnings.covers(highest, end)) {
         throw usage(
             "--above is %d, but the backup reaches order ID %d; stop its follower if it runs"
                 .formatted(highest, end));

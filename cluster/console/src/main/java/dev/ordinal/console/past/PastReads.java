@@ -44,7 +44,10 @@ final class PastReads {
     return past;
   }
 
-  /** A new history, as after {@code unsafe-recover}, may use the same order IDs again. */
+  /**
+   * Another history, such as that of a store that was formatted again, may use the same order IDs
+   * again.
+   */
   private static void requireHistory(Snapshot past, HistoryId history) {
     if (!past.history().equals(history)) {
       throw StoreErrors.unavailable(

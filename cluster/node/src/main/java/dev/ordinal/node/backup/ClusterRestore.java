@@ -22,8 +22,6 @@ import dev.ordinal.server.data.Succession;
 import dev.ordinal.terminal.Complaint;
 import dev.ordinal.terminal.MomentArgument;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -112,9 +110,7 @@ public final class ClusterRestore {
     BackupCatalog catalog = new Inspector(archive).inspect();
     catalog.problems().forEach(problem -> notes.accept("warning: " + archive.addressOf(problem)));
     RestorePoint point = new MomentFinder(archive, catalog).find(moment, Long.MAX_VALUE);
-    // The clock puts its order IDs above those of every earlier restore.
-    long above =
-        Math.max(catalog.lastOrder(), ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()));
+    long above = Restore.aboveNow(catalog.lastOrder());
     UUID successor = Succession.after(histories.getFirst());
     try (Restore restore =
         new Restore(

@@ -1,6 +1,7 @@
 package dev.ordinal.node.folder;
 
 import dev.ordinal.server.certificate.CertificateFolder;
+import dev.ordinal.server.data.Replacement;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,6 +17,10 @@ import tools.jackson.databind.json.JsonMapper;
 /** The folder with all that one machine keeps. */
 public record NodeFolder(Path dir) {
   public static final String USUAL = "/var/lib/ordinal-node";
+
+  private static final String RECOVERED =
+      "the cluster was recovered on another server, so this one was removed from its cluster;"
+          + " 'ordinal node leave' deletes its keys and data";
 
   public NodeFolder {
     dir = dir.toAbsolutePath().normalize();
@@ -170,7 +175,8 @@ public record NodeFolder(Path dir) {
    * Why this machine is no longer in its cluster. The node does not start while there is a cause.
    */
   public Optional<String> removal() {
-    return ifPresent(removalFile());
+    // The replica may learn of a recovery, and stop the node, before the programs do.
+    return ifPresent(removalFile()).or(() -> Replacement.successor(replica()).map(_ -> RECOVERED));
   }
 
   public void saveRemoval(String why) {

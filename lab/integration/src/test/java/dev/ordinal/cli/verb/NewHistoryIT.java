@@ -99,6 +99,7 @@ class NewHistoryIT {
         assertThatThrownBy(() -> put(client, "astray")).isInstanceOf(NotCommittedException.class);
         assertThat(unaware.snapshot().get(Key.of("astray"))).isEmpty();
 
+        List.of(2, 3).forEach(store::stopReplica);
         store.startReplica(1);
         await()
             .ignoreExceptions()

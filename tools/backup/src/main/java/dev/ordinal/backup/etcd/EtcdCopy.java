@@ -52,9 +52,9 @@ public final class EtcdCopy {
     sink.add(BasePart.newBuilder().setHeader(header()).build());
     // After the revision was chosen: a lease that is missing now has ended since.
     for (long lease : source.leases()) {
-      long seconds = source.grantedSeconds(lease);
-      if (seconds > 0) {
-        leases.add(lease, seconds);
+      var times = source.timeToLive(lease);
+      if (times.getGrantedTTL() > 0) {
+        leases.add(lease, times.getGrantedTTL(), times.getTTL());
       }
       progress.accept(0);
     }

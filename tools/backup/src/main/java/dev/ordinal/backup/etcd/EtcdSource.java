@@ -12,6 +12,7 @@ import dev.ordinal.proto.etcd.LeaseGrpc;
 import dev.ordinal.proto.etcd.LeaseLeasesRequest;
 import dev.ordinal.proto.etcd.LeaseStatus;
 import dev.ordinal.proto.etcd.LeaseTimeToLiveRequest;
+import dev.ordinal.proto.etcd.LeaseTimeToLiveResponse;
 import dev.ordinal.proto.etcd.RangeRequest;
 import dev.ordinal.proto.etcd.RangeResponse;
 import io.grpc.CallOptions;
@@ -153,10 +154,10 @@ public final class EtcdSource implements AutoCloseable {
         .toList();
   }
 
-  /** The seconds for which {@code lease} was granted; 0 if it has ended. */
-  long grantedSeconds(long lease) {
+  /** The times of {@code lease}. Its granted time is 0 if it has ended. */
+  LeaseTimeToLiveResponse timeToLive(long lease) {
     var request = LeaseTimeToLiveRequest.newBuilder().setID(lease).build();
-    return read(LeaseGrpc.getLeaseTimeToLiveMethod(), request).getGrantedTTL();
+    return read(LeaseGrpc.getLeaseTimeToLiveMethod(), request);
   }
 
   /** Passes all keys at {@code revision} to {@code pages}, ascending. */

@@ -26,6 +26,9 @@ final class ImportedLeases {
    */
   private static final long ENDED_SECONDS = 1;
 
+  /** An owner gets this long to renew its lease in the new store, unless the lease is shorter. */
+  private static final long RECONNECT_SECONDS = 60;
+
   private final Map<Long, Attached> byId = new HashMap<>();
   private LeaseList.Builder untaken = LeaseList.newBuilder();
   private final LeaseBounds bounds;
@@ -45,7 +48,7 @@ final class ImportedLeases {
     return byId.size();
   }
 
-  void add(long id, long seconds) {
+  void add(long id, long seconds, long remainingSeconds) {
     if (id < 0) {
       throw Kind.REFUSED.of(
           "lease %d has a negative ID, which Ordinal does not allow: revoke it in etcd", id);
@@ -62,13 +65,16 @@ final class ImportedLeases {
           "etcd has more than the %d leases that Ordinal allows: revoke some",
           LeaseBounds.LEASES_MAX);
     }
+    // etcd rounds down, and the new store's clock starts at 0. No deadline gives the full time.
+    long left = Math.max(remainingSeconds + 1, RECONNECT_SECONDS);
+    long deadline = left < seconds ? TimeUnit.SECONDS.toMillis(left) : 0;
     untaken.addLeases(
-        BackupCodec.toMessage(new SideEffects.Terms(id, millis, 0, Ownership.NOBODY)));
+        BackupCodec.toMessage(new SideEffects.Terms(id, millis, deadline, Ownership.NOBODY)));
   }
 
   void attach(long id, Key key) {
     if (!byId.containsKey(id)) {
-      add(id, ENDED_SECONDS);
+      add(id, ENDED_SECONDS, 0);
     }
     Attached lease = Objects.requireNonNull(byId.get(id));
     lease.keys++;
