@@ -68,18 +68,19 @@ record Admitter(Cluster cluster, Store store, Reconciler reconciler, Readiness r
           }
         }
         case Verdict.Blocked(String reason, Duration patience, Optional<Transaction> meanwhile) -> {
+          meanwhile.filter(_ -> !isDryRun).ifPresent(this::commit);
           if (waited.compareTo(patience) >= 0) {
             return Optional.of(reason);
           }
-          meanwhile.filter(_ -> !isDryRun).ifPresent(this::commit);
           Uninterruptibles.sleepUninterruptibly(
               Duration.ofNanos(
                   Math.clamp(waited.toNanos(), PAUSE_MIN.toNanos(), PAUSE_MAX.toNanos())));
         }
       }
     }
-    throw new IllegalStateException(
-        "the charges in the way of %s kept changing for %d s"
+    // A failure would let the pod pass under the policy Ignore.
+    return Optional.of(
+        "the charges in the way of %s kept changing for %d s, so try again"
             .formatted(claim.pod(), REVIEW_MAX.toSeconds()));
   }
 
@@ -89,7 +90,7 @@ record Admitter(Cluster cluster, Store store, Reconciler reconciler, Readiness r
 
   /** Empty if that depends on charges which had to be corrected, or have changed meanwhile. */
   private Optional<Verdict> survey(Charge claim, Standing standing) {
-    Correction correction = reconciler.correction(readiness.require(store.current()), Survey.DOUBT);
+    Correction correction = reconciler.correction(readiness.require(store.current()));
     List<Subject> subjects = new ArrayList<>(List.of(claim.pod()));
     if (claim.hasNode()) {
       NodeName node = new NodeName(claim.node());
@@ -122,7 +123,7 @@ record Admitter(Cluster cluster, Store store, Reconciler reconciler, Readiness r
         return Optional.of("%s is allocated to %s".formatted(taken.get(), holders.getFirst()));
       }
     }
-    throw new IllegalStateException("the devices of %s keep changing".formatted(wanted.subject()));
+    return Optional.of("the devices of %s keep changing, so try again".formatted(wanted.subject()));
   }
 
   /** Empty if the store had to be corrected. That covers all wanted devices at once. */

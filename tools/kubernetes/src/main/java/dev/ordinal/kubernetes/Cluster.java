@@ -8,6 +8,7 @@ import dev.ordinal.kubernetes.plan.Observation.ClaimState;
 import dev.ordinal.kubernetes.plan.Observation.Missing;
 import dev.ordinal.kubernetes.plan.Observation.NodeState;
 import dev.ordinal.kubernetes.plan.Observation.PodState;
+import dev.ordinal.kubernetes.plan.Quotas;
 import dev.ordinal.kubernetes.plan.Standing;
 import dev.ordinal.kubernetes.plan.Subject;
 import dev.ordinal.kubernetes.plan.Subject.ClaimName;
@@ -54,8 +55,8 @@ final class Cluster implements AutoCloseable {
    */
   static final int READS_MAX = 8;
 
-  /** A heartbeat reads this node, which need not exist. */
-  private static final NodeName HEARTBEAT = new NodeName("ordinal-heartbeat");
+  /** Each heartbeat reads this namespace, which lives as long as its cluster. */
+  private static final String SYSTEM = "kube-system";
 
   private final KubernetesClient client;
   private final Map<String, String> selector;
@@ -70,6 +71,7 @@ final class Cluster implements AutoCloseable {
 
   private volatile long answeredNanos = System.nanoTime() - SILENCE_MAX.toNanos();
   private volatile long troubledNanos = System.nanoTime();
+  private volatile String uid = "";
   private boolean hasStarted;
   private boolean isSelectorUnused;
   private String claimsRefusal = "";
@@ -109,7 +111,7 @@ final class Cluster implements AutoCloseable {
         add(new Reflector<>(ClaimName.class, claims, ClaimState::of), changed);
       }
       long began = System.nanoTime();
-      Observation _ = get(HEARTBEAT);
+      uid = client.namespaces().withName(SYSTEM).require().getMetadata().getUid();
       if (problem().isPresent()) {
         troubledNanos = System.nanoTime();
       }
@@ -209,6 +211,11 @@ final class Cluster implements AutoCloseable {
     return Optional.of(failures.values().stream().findAny().orElse(waiting));
   }
 
+  /** What tells this cluster from others. It is known once there has been no {@link #problem}. */
+  String uid() {
+    return uid;
+  }
+
   /** Whether a {@link #problem} has lasted beyond this reading of {@link System#nanoTime}. */
   boolean wasTroubledAfter(long nanos) {
     return troubledNanos - nanos > 0;
@@ -276,6 +283,19 @@ final class Cluster implements AutoCloseable {
   /** A read without a resource version is linearizable. */
   Observation read(Subject subject) {
     return inTurn(1, () -> get(subject));
+  }
+
+  /** Those of the pod's namespace; none if they cannot be read, since they only save time. */
+  Quotas quotas(PodName pod) {
+    try {
+      if (pod.isValid() && problem().isEmpty()) {
+        var quotas = client.resourceQuotas().inNamespace(pod.namespace());
+        return new Quotas(inTurn(1, () -> quotas.list().getItems()));
+      }
+    } catch (IllegalStateException e) {
+      LOG.warn("{} is charged even if it is over its quota: {}", pod, e.getMessage());
+    }
+    return new Quotas(List.of());
   }
 
   /** Callers are served in order. If they took turns for each read, all would finish too late. */

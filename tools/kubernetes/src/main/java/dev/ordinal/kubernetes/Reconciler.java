@@ -56,10 +56,11 @@ final class Reconciler implements AutoCloseable {
   /** Each subject waits at most once. */
   private final Set<Subject> queued = ConcurrentHashMap.newKeySet();
 
-  /** Only {@link #tick} uses this field. */
+  /** Only {@link #tick} uses these two fields. */
   private long sweptNanos = System.nanoTime();
 
-  private volatile Timeline timeline;
+  private Timeline timeline;
+
   private volatile Moment lapsed = Moment.NONE;
   private volatile boolean hasComparedAll;
   private volatile boolean reachesStore = true;
@@ -112,14 +113,8 @@ final class Reconciler implements AutoCloseable {
     return isReady() ? Optional.empty() : Optional.of(activity);
   }
 
-  /** A correction that keeps doubtful charges for the whole hold. */
   Correction correction(Ledger ledger) {
     return new Correction(ledger, lapsed);
-  }
-
-  /** A correction that gives up doubtful charges of this age. */
-  Correction correction(Ledger ledger, Duration doubt) {
-    return new Correction(ledger, lapsed, timeline.before(System.nanoTime(), doubt));
   }
 
   private void tick() {
@@ -127,7 +122,7 @@ final class Reconciler implements AutoCloseable {
       Moment moment = store.cached().moment();
       long now = System.nanoTime();
       timeline = timeline.with(moment, now);
-      lapsed = timeline.before(now, hold);
+      lapsed = timeline.lapsed(now);
       checkStore();
       if (!isReady()) {
         becomeReady();
@@ -168,10 +163,12 @@ final class Reconciler implements AutoCloseable {
     if (fence.get().isPresent()) {
       // The hold of a new epoch must begin after the last admission of the earlier store.
       report("waiting until it may use the store");
+    } else if (cluster.problem().isPresent() || ledger.cluster().isEmpty()) {
+      report("waiting for Kubernetes");
+    } else if (!ledger.isOwn()) {
+      takePrefix(ledger);
     } else if (!ledger.hasEpoch()) {
       commitUnlessOutdated(ledger.beginEpoch(UUID.randomUUID().toString()));
-    } else if (cluster.problem().isPresent()) {
-      report("waiting for Kubernetes");
     } else if (!ledger.isReady() && !ledger.isFillingSince(lapsed)) {
       // The charges of requests that are still under way may have been lost.
       report(
@@ -195,6 +192,23 @@ final class Reconciler implements AutoCloseable {
         sweep();
       }
     }
+  }
+
+  /** Two clusters would delete each other's charges as those of pods that do not exist. */
+  private void takePrefix(Ledger ledger) {
+    hasLostStore = true;
+    if (ledger.owner().isEmpty()) {
+      commitUnlessOutdated(ledger.take());
+      return;
+    }
+    report(
+        ("the prefix %s belongs to the Kubernetes cluster %s, and this is %s; choose another"
+                + " prefix, or delete the key %s if that cluster is gone")
+            .formatted(
+                ledger.prefix(),
+                ledger.owner().orElseThrow(),
+                ledger.cluster(),
+                ledger.ownerKey().text()));
   }
 
   private void correctAll(Reflector<?> kind) {

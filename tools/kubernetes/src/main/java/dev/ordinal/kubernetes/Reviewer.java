@@ -96,15 +96,24 @@ record Reviewer(Cluster cluster, Admitter admitter) {
     if (cluster.cached(name) instanceof PodState && cluster.read(name) instanceof PodState) {
       return Optional.of(new Denial(409, "AlreadyExists", name + " already exists"));
     }
-    return admit(Charge.creating(pod), pod, isDryRun);
+    return cluster
+        .quotas(name)
+        .objectionToCreating(created)
+        .map(Denial::forbidden)
+        .or(() -> admit(Charge.creating(pod), pod, isDryRun));
   }
 
   private Optional<Denial> resize(Pod before, Pod after, boolean isDryRun) {
     PodState pod = PodState.of(before);
     Amounts size = Resources.resizedRequest(after);
-    return !pod.isActive() || isUnshared(pod.node()) || pod.request().covers(size)
-        ? Optional.empty()
-        : admit(Charge.resizing(pod, size), pod, isDryRun);
+    if (!pod.isActive() || isUnshared(pod.node()) || pod.request().covers(size)) {
+      return Optional.empty();
+    }
+    return cluster
+        .quotas(pod.subject())
+        .objectionToResizing(before, after)
+        .map(Denial::forbidden)
+        .or(() -> admit(Charge.resizing(pod, size), pod, isDryRun));
   }
 
   private boolean isUnshared(String node) {

@@ -8,6 +8,7 @@ import dev.ordinal.client.MirrorEvent;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
+import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.StoreException;
 import dev.ordinal.client.Transaction;
@@ -34,6 +35,7 @@ final class Store implements AutoCloseable {
 
   private final Supplier<ClientBuilder> builders;
   private final String prefix;
+  private final Supplier<String> cluster;
   private final Batcher batcher =
       new Batcher(
           CompletableFuture.delayedExecutor(
@@ -43,9 +45,11 @@ final class Store implements AutoCloseable {
 
   private record Connection(OrdinalClient client, Mirror mirror) {}
 
-  Store(Supplier<ClientBuilder> builders, String prefix) {
+  /** {@code cluster} returns the UID of the Kubernetes cluster. */
+  Store(Supplier<ClientBuilder> builders, String prefix, Supplier<String> cluster) {
     this.builders = builders;
     this.prefix = prefix;
+    this.cluster = cluster;
     this.connection = connect();
   }
 
@@ -55,11 +59,15 @@ final class Store implements AutoCloseable {
     var _ =
         mirror.listen(event -> {
           if (event instanceof MirrorEvent.Changed commit) {
-            Ledger ledger = new Ledger(prefix, commit.view());
+            Ledger ledger = ledger(commit.view());
             commit.changes().forEach(change -> ledger.subjectOf(change.key()).ifPresent(changed));
           }
         });
     return new Connection(client, mirror);
+  }
+
+  private Ledger ledger(ReadView view) {
+    return new Ledger(prefix, cluster.get(), view);
   }
 
   /** Reports each subject whose rows change. {@code listener} must not block. */
@@ -76,7 +84,7 @@ final class Store implements AutoCloseable {
     Moment before = cached().moment();
     Moment now;
     try {
-      now = new Ledger(prefix, old.client().snapshot()).moment();
+      now = ledger(old.client().snapshot()).moment();
     } catch (StoreException e) {
       throw unreadable(e);
     }
@@ -94,14 +102,14 @@ final class Store implements AutoCloseable {
 
   /** The ledger as the mirror has it, without waiting. */
   Ledger cached() {
-    return new Ledger(prefix, connection.mirror().peek());
+    return ledger(connection.mirror().peek());
   }
 
   /** The ledger with every commit so far. */
   Ledger current() {
     try {
       CompletableFuture<Mirror.View> view = connection.mirror().awaitCurrent();
-      return new Ledger(prefix, view.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join());
+      return ledger(view.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join());
     } catch (CompletionException e) {
       throw unreadable(Objects.requireNonNullElse(e.getCause(), e));
     }

@@ -53,7 +53,7 @@ public final class Webhook implements AutoCloseable {
     HttpTls tls = HttpTls.withNativeHandshakes(new Encryption(certificate, true));
     client = options.connect();
     cluster = new Cluster(client, options.nodeSelector());
-    store = new Store(connections, options.prefix());
+    store = new Store(connections, options.prefix(), cluster::uid);
     reconciler = new Reconciler(cluster, store, options.hold(), metrics, problem);
     ServerCertificate validity = new ServerCertificate(certificate, InstantSource.system());
     Readiness readiness =

@@ -59,8 +59,9 @@ public final class WebhookOptions {
       converter = Grammar.Time.class,
       defaultValue = "40s",
       description =
-          "How long an admitted request keeps its capacity if it does not take effect, at most."
-              + " The API server gives up after 34 s (default: ${DEFAULT-VALUE}).")
+          "How long an admitted request keeps its capacity if it does not take effect. The API"
+              + " server gives up after 34 s, so with less a slow request can overbook a node"
+              + " (default: ${DEFAULT-VALUE}).")
   @Within.Time(min = "1s", max = "1h")
   private Duration hold = Duration.ZERO;
 
@@ -98,7 +99,8 @@ public final class WebhookOptions {
     return address(listenMetrics);
   }
 
-  String prefix() {
+  /** Where its keys are in the store. */
+  public String prefix() {
     if (!prefix.endsWith("/")) {
       throw usage("--prefix must end with a slash, was '%s'".formatted(prefix));
     }

@@ -83,13 +83,13 @@ public record Charge(PodName pod, String uid, String node, Amounts amounts, long
    */
   boolean isOpen(Optional<PodState> owner) {
     return owner
-        .map(now -> now.version() <= basis || (hasNode() && !now.isBound()))
+        .map(now -> now.version() <= basis || (hasNode() && now.awaitsBinding(uid)))
         .orElse(basis == CREATING);
   }
 
   /**
-   * Whether its request is open, but may well have failed. Kubernetes checks quotas after the
-   * webhook, so that holds for any creation or resize. A scheduler reports a failed binding.
+   * Whether its request is open, but may well have failed, as any creation or resize may. A
+   * scheduler reports a failed binding. That is a reason to wait, but never to drop the charge.
    */
   boolean isDoubtful(Optional<PodState> owner) {
     return hasNode()

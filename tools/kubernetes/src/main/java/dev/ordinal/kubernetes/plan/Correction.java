@@ -26,14 +26,8 @@ import java.util.Optional;
  * only tells that such a read is worthwhile.
  *
  * @param lapsed a moment so long ago that the requests admitted by then have ended
- * @param overdue a later moment, by which {@linkplain Charge#isDoubtful doubtful} charges lapse
  */
-public record Correction(Ledger ledger, Ledger.Moment lapsed, Ledger.Moment overdue) {
-  /** For charges that keep no pod waiting. */
-  public Correction(Ledger ledger, Ledger.Moment lapsed) {
-    this(ledger, lapsed, Ledger.Moment.NONE);
-  }
-
+public record Correction(Ledger ledger, Ledger.Moment lapsed) {
   /** Empty if nothing has to change. */
   public Optional<Transaction> transaction(Observation seen) {
     return switch (seen) {
@@ -59,8 +53,7 @@ public record Correction(Ledger ledger, Ledger.Moment lapsed, Ledger.Moment over
       boolean isDue =
           owner.isPresent() && due.filter(d -> d.node().equals(charge.node())).isPresent();
       isRecorded |= isDue;
-      boolean isOverdue = charge.isDoubtful(owner) && ledger.precedes(entry.row(), overdue);
-      if (charge.isOpen(owner) && !isOverdue && !ledger.precedes(entry.row(), lapsed)) {
+      if (charge.isOpen(owner) && !ledger.precedes(entry.row(), lapsed)) {
         continue;
       }
       if (!isDue) {

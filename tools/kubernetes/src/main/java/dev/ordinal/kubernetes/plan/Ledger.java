@@ -33,12 +33,15 @@ import java.util.stream.Stream;
  * device/DEVICE                 a pool for one claim, see {@link Devices}
  * claim/NAMESPACE/NAME/UID/DEVICE
  * epoch                         "filling EPOCH" or "ready EPOCH"
+ * cluster                       the UID of the Kubernetes cluster that these rows describe
  * </pre>
  *
  * <p>An <em>epoch</em> ends when rows may have been lost: that row is then missing, or names the
  * history from before a restore. No transaction that was planned in one epoch commits in another.
+ *
+ * @param cluster the UID of the cluster that this copy serves. It changes no other cluster's rows
  */
-public record Ledger(String prefix, ReadView view) {
+public record Ledger(String prefix, String cluster, ReadView view) {
   private static final String FILLING = "filling ";
   private static final String READY = "ready ";
   private static final Pattern CHARGE =
@@ -60,6 +63,24 @@ public record Ledger(String prefix, ReadView view) {
     return view.get(stateKey()).map(row -> row.value().text()).orElse("");
   }
 
+  public Key ownerKey() {
+    return Key.of(prefix + "cluster");
+  }
+
+  /** The UID of the cluster that has taken the prefix, if one has. */
+  public Optional<String> owner() {
+    return view.get(ownerKey()).map(row -> row.value().text());
+  }
+
+  public boolean isOwn() {
+    return owner().filter(cluster::equals).isPresent();
+  }
+
+  /** Takes a prefix that has no owner. */
+  public Transaction take() {
+    return Transaction.reading(view).read(ownerKey()).put(ownerKey(), Value.of(cluster)).build();
+  }
+
   /** Empty if there is none. */
   private String epoch() {
     String state = state();
@@ -77,7 +98,7 @@ public record Ledger(String prefix, ReadView view) {
 
   /** Whether all pods have been recorded in this epoch. */
   public boolean isReady() {
-    return hasEpoch() && state().startsWith(READY);
+    return isOwn() && hasEpoch() && state().startsWith(READY);
   }
 
   /** Whether the epoch began by {@code moment}, and is not ready yet. */
@@ -93,7 +114,7 @@ public record Ledger(String prefix, ReadView view) {
   /** Begins an epoch. A store that was formatted again may repeat its history, but not this ID. */
   public Transaction beginEpoch(String uniqueId) {
     Value state = Value.of(FILLING + view.history() + "/" + uniqueId);
-    return Transaction.reading(view.history(), view.order()).read(stateKey()).put(stateKey(), state).build();
+    return asOwner().read(stateKey()).put(stateKey(), state).build();
   }
 
   public Transaction markReady() {
@@ -101,7 +122,11 @@ public record Ledger(String prefix, ReadView view) {
   }
 
   Transaction.Builder transaction() {
-    return Transaction.reading(view.history(), view.order()).require(Guard.valueEquals(stateKey(), Value.of(state())));
+    return asOwner().require(Guard.valueEquals(stateKey(), Value.of(state())));
+  }
+
+  private Transaction.Builder asOwner() {
+    return Transaction.reading(view).require(Guard.valueEquals(ownerKey(), Value.of(cluster)));
   }
 
   /**

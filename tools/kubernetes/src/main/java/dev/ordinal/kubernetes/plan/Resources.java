@@ -113,6 +113,23 @@ public final class Resources {
     return max(total(pod, allocated), total(pod, actual));
   }
 
+  /** No more than a quota counts as the pod's limits. */
+  static Amounts limitsAtLeast(Pod pod) {
+    if (pod.getSpec().getResources() != null) {
+      return Amounts.NONE;
+    }
+    return amounts(
+        pod.getSpec().getContainers().stream()
+            .map(Container::getResources)
+            .filter(Objects::nonNull)
+            .map(each -> exact(each.getLimits()))
+            .reduce(Map.of(), Resources::sum));
+  }
+
+  static long amount(String resource, Quantity quantity) {
+    return amounts(exact(Map.of(resource, quantity))).get(dimension(resource));
+  }
+
   private static Optional<ContainerStatus> reported(Pod pod, Container container) {
     PodStatus status = status(pod);
     return Stream.concat(

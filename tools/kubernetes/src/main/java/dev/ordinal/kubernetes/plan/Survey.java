@@ -22,9 +22,6 @@ import java.util.stream.Stream;
  * that another pod was promised.
  */
 public final class Survey {
-  /** The age at which a doubtful charge lapses if it keeps another pod out. */
-  public static final Duration DOUBT = Duration.ofSeconds(3);
-
   /** How long a request waits for the victims of a nominee to be marked as terminating. */
   static final Duration PATIENCE = Duration.ofSeconds(2);
 
@@ -40,8 +37,8 @@ public final class Survey {
     record Unchecked() implements Verdict {}
 
     /**
-     * Refuse it once it has waited for {@code patience}, and until then commit {@code meanwhile}
-     * and survey again.
+     * Commit {@code meanwhile}. Refuse the request once it has waited for {@code patience}, and
+     * until then survey again.
      */
     record Blocked(String reason, Duration patience, Optional<Transaction> meanwhile)
         implements Verdict {
@@ -162,13 +159,13 @@ public final class Survey {
           ? waitForRivals(lack)
           : unlessNominated(admission.transaction(true, true));
     }
-    return new Verdict.Blocked(lack, Duration.ZERO);
+    return new Verdict.Blocked(lack, Duration.ZERO, waiters.giveUp(claim));
   }
 
   private Verdict waitForRivals(String lack) {
     boolean joins = !claim.isCreation() && rivals().anyMatch(each -> each.owner().isEmpty());
     return new Verdict.Blocked(
-        lack, PATIENCE_MAX, joins ? Optional.of(waiters.join(claim)) : Optional.empty());
+        lack + "; requests that are under way hold capacity, so try again", PATIENCE_MAX, joins ? Optional.of(waiters.join(claim)) : Optional.empty());
   }
 
   /** What is charged for deferred resizes that the kubelet still cannot grant. */

@@ -20,10 +20,10 @@ public record Timeline(Duration span, List<Sample> newestFirst) {
     return new Timeline(span, Stream.concat(Stream.of(new Sample(moment, nanos)), kept).toList());
   }
 
-  /** The newest moment that is at least so old. */
-  public Moment before(long nanos, Duration age) {
+  /** The newest moment that is at least as old as the span. */
+  public Moment lapsed(long nanos) {
     return newestFirst.stream()
-        .filter(each -> nanos - each.nanos() >= age.toNanos())
+        .filter(each -> nanos - each.nanos() >= span.toNanos())
         .map(Sample::moment)
         .findFirst()
         .orElse(Moment.NONE);

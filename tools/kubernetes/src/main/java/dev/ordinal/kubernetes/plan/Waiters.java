@@ -13,11 +13,12 @@ import java.util.Optional;
 
 /**
  * The bindings and resizes that wait for doubtful creations on a node to lapse. New creations leave
- * them what they need. Otherwise a controller that is over its quota could keep the node, by
- * replacing each charge that lapses. Safety does not depend on these rows, so they simply expire.
+ * them what they need. Otherwise a controller whose pods another webhook denies could keep the
+ * node, by replacing each charge that lapses. Safety does not depend on these rows, so they simply expire.
  */
 public record Waiters(Ledger ledger, String node) {
-  private static final Tenure TENURE = Tenure.limited(Duration.ofSeconds(3));
+  /** Outlasts the 10 s for which Kubernetes' scheduler backs off after a refusal. */
+  private static final Tenure TENURE = Tenure.limited(Duration.ofSeconds(15));
 
   private String rows() {
     return ledger.prefix() + "wait/" + node + "/";
@@ -46,6 +47,11 @@ public record Waiters(Ledger ledger, String node) {
   /** Empty if {@code claim} does not wait. */
   Optional<Operation> leave(Charge claim) {
     return ledger.view().get(key(claim)).map(row -> Operation.delete(row.key()));
+  }
+
+  /** For a request that would not fit even if the creations lapsed. */
+  Optional<Transaction> giveUp(Charge claim) {
+    return leave(claim).map(delete -> ledger.transaction().operation(delete).build());
   }
 
   private Key key(Charge claim) {

@@ -78,7 +78,7 @@ final class Interleaving {
   /** Returns how many admitted requests took effect. */
   int run(int stepCount) {
     try (mirror) {
-      ledgers.add(new Ledger(prefix, mirror.awaitCurrent().join()));
+      ledgers.add(new Ledger(prefix, "own", mirror.awaitCurrent().join()));
       clusters.add(Map.of());
       NODES.forEach(node -> change(new NodeState(new NodeName(node), CAPACITY, Set.of(), true)));
       for (int i = 0; i < stepCount; i++) {
@@ -215,7 +215,9 @@ final class Interleaving {
 
   private void fill() {
     Ledger ledger = ledger();
-    if (!ledger.hasEpoch()) {
+    if (!ledger.isOwn()) {
+      commit(ledger.take());
+    } else if (!ledger.hasEpoch()) {
       Transaction begin = ledger.beginEpoch("id" + ++ids);
       steps.add(() -> commit(begin));
     } else if (ledger.isFillingSince(lapsed)) {
@@ -248,6 +250,7 @@ final class Interleaving {
 
   private void settle() {
     if (!ledger().hasEpoch()) {
+      commit(ledger().take());
       commit(ledger().beginEpoch("last"));
     }
     lapsed = ledger().moment();
@@ -311,7 +314,7 @@ final class Interleaving {
     Outcome outcome = client.commit(transaction);
     assertThat(outcome).isInstanceOfAny(Outcome.Committed.class, Outcome.Refused.class);
     if (outcome.isCommitted()) {
-      ledgers.add(new Ledger(prefix, mirror.awaitCurrent().join()));
+      ledgers.add(new Ledger(prefix, "own", mirror.awaitCurrent().join()));
     }
     return outcome;
   }

@@ -20,17 +20,18 @@ abstract class LedgerFixture {
   @BeforeEach
   void beginEpoch() {
     prefix = UUID.randomUUID() + "/";
+    assertThat(commits(ledger().take())).isTrue();
     assertThat(commits(ledger().beginEpoch("first"))).isTrue();
   }
 
   Ledger ledger() {
-    return new Ledger(prefix, store.client().snapshot());
+    return new Ledger(prefix, "own", store.client().snapshot());
   }
 
   /** The ledger at that commit, whatever has expired since. */
   Ledger ledgerAfter(Transaction transaction) {
     OrderId order = store.client().commit(transaction).orThrow().order();
-    return new Ledger(prefix, store.client().snapshot(Consistency.at(order)));
+    return new Ledger(prefix, "own", store.client().snapshot(Consistency.at(order)));
   }
 
   boolean commits(Transaction transaction) {

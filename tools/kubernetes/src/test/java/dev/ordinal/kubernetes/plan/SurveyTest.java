@@ -3,6 +3,7 @@ package dev.ordinal.kubernetes.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.client.Amounts;
+import dev.ordinal.client.Transaction;
 import dev.ordinal.kubernetes.plan.Observation.Missing;
 import dev.ordinal.kubernetes.plan.Observation.NodeState;
 import dev.ordinal.kubernetes.plan.Observation.PodState;
@@ -11,6 +12,7 @@ import dev.ordinal.kubernetes.plan.Subject.PodName;
 import dev.ordinal.kubernetes.plan.Survey.Verdict;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,9 +90,19 @@ class SurveyTest extends LedgerFixture {
     return ((Verdict.Blocked) verdict).patience();
   }
 
-  private void giveUpOnDoubtfulCharges() {
-    Correction correction = new Correction(ledger(), Ledger.Moment.NONE, ledger().moment());
-    seen.values().forEach(each -> correct(correction, each));
+  private void letTheHoldPass() {
+    correctAll(ledger().moment());
+  }
+
+  private void correctAll(Ledger.Moment lapsed) {
+    seen.values().forEach(each -> correct(new Correction(ledger(), lapsed), each));
+  }
+
+  private void assertThatItWaitsForTheHold(PodState pod) {
+    correctAll(Ledger.Moment.NONE);
+    assertThat(patience(bind(pod))).isEqualTo(Survey.PATIENCE_MAX);
+    letTheHoldPass();
+    assertThat(commits(bind(pod))).isTrue();
   }
 
   @Test
@@ -130,33 +142,41 @@ class SurveyTest extends LedgerFixture {
   @Test
   void aBindingUnderWayKeepsItsCapacity() {
     assertThat(commits(bind(pod("a", "", 3, 0)))).isTrue();
-    giveUpOnDoubtfulCharges();
+    correctAll(Ledger.Moment.NONE);
     assertThat(patience(bind(pod("b", "", 2, 0)))).isZero();
   }
 
   @Test
-  void aBindingThatItsSchedulerReportsAsFailedIsGivenUp() {
+  void aRetriedBindingKeepsItsCapacityForTheWholeHold() {
     assertThat(commits(bind(pod("a", "", 3, 0)))).isTrue();
     exists(pod("a", "", cpus(3), new Standing(0, "one", "", true, false, cpus(3), false)));
-    assertThat(patience(bind(pod("b", "", 2, 0)))).isGreaterThan(Survey.PATIENCE);
-    giveUpOnDoubtfulCharges();
-    assertThat(commits(bind(pod("b", "", 2, 0)))).isTrue();
+    assertThatItWaitsForTheHold(pod("b", "", 2, 0));
   }
 
   @Test
-  void aPodThatNeverComesToExistIsGivenUp() {
+  void aBindingThatCanNoLongerTakeEffectIsFreedAtOnce() {
+    Standing terminating = new Standing(0, "one", "", false, true, cpus(3), false);
+    for (Observation end :
+        List.of(
+            pod("a", "elsewhere", 3, 0),
+            pod("b", "", cpus(3), terminating),
+            new Missing(new PodName("test", "c")))) {
+      assertThat(commits(bind(pod(((PodName) end.subject()).name(), "", 3, 0)))).isTrue();
+      exists(end);
+      assertThat(ledger().pool("n").orElseThrow().allocations()).as("after %s", end).isZero();
+    }
+  }
+
+  @Test
+  void aCreationKeepsItsCapacityForTheWholeHold() {
     assertThat(commits(create(pod("a", "n", 3, 0)))).isTrue();
-    assertThat(patience(bind(pod("b", "", 2, 0)))).isGreaterThan(Survey.PATIENCE);
-    giveUpOnDoubtfulCharges();
-    assertThat(commits(bind(pod("b", "", 2, 0)))).isTrue();
+    assertThatItWaitsForTheHold(pod("b", "", 2, 0));
   }
 
   @Test
-  void aResizeThatNeverTakesEffectIsGivenUp() {
+  void aResizeKeepsItsCapacityForTheWholeHold() {
     assertThat(commits(resize(exists(pod("a", "n", 1, 0)), 4))).isTrue();
-    assertThat(patience(bind(pod("b", "", 3, 0)))).isGreaterThan(Survey.PATIENCE);
-    giveUpOnDoubtfulCharges();
-    assertThat(commits(bind(pod("b", "", 3, 0)))).isTrue();
+    assertThatItWaitsForTheHold(pod("b", "", 3, 0));
   }
 
   @Test
@@ -190,14 +210,26 @@ class SurveyTest extends LedgerFixture {
   void aCreationDoesNotTakeWhatABindingHasWaitedFor() {
     assertThat(commits(create(pod("a", "n", 3, 0)))).isTrue();
     Verdict.Blocked waiting = (Verdict.Blocked) bind(pod("b", "", 2, 0));
-    giveUpOnDoubtfulCharges();
+    letTheHoldPass();
     Ledger before = ledgerAfter(waiting.meanwhile().orElseThrow());
     PodState next = pod("c", "n", 3, 0);
     assertThat(new Waiters(before, "n").precede(Charge.creating(next))).isTrue();
-    assertThat(patience(verdict(before, Charge.creating(next), next))).isGreaterThan(Survey.DOUBT);
+    assertThat(patience(verdict(before, Charge.creating(next), next))).isPositive();
     assertThat(commits(create(pod("d", "n", 2, 0)))).as("a pod that leaves enough").isTrue();
     assertThat(commits(bind(pod("b", "", 2, 0)))).isTrue();
     assertThat(new Waiters(ledger(), "n").needs()).isEmpty();
+  }
+
+  @Test
+  void aBindingStopsWaitingOnceTheCreationHasTakenEffect() {
+    PodState created = pod("a", "n", 3, 0);
+    assertThat(commits(create(created))).isTrue();
+    PodState pod = pod("b", "", 2, 0);
+    Transaction join = ((Verdict.Blocked) bind(pod)).meanwhile().orElseThrow();
+    exists(created);
+    Verdict.Blocked refusal = (Verdict.Blocked) verdict(ledgerAfter(join), Charge.on("n", pod), pod);
+    assertThat(refusal.patience()).isZero();
+    assertThat(new Waiters(ledgerAfter(refusal.meanwhile().orElseThrow()), "n").needs()).isEmpty();
   }
 
   @Test

@@ -14,14 +14,13 @@ class TimelineTest {
   }
 
   @Test
-  void itKnowsTheNewestMomentOfEachAgeInItsSpanAndNoMore() {
+  void itKnowsTheNewestMomentBeforeItsSpanAndNoMore() {
     Timeline timeline = new Timeline(Duration.ofNanos(35), List.of()).with(moment(0), 0);
-    assertThat(timeline.before(4, Duration.ofNanos(5))).isEqualTo(Moment.NONE);
+    assertThat(timeline.lapsed(34)).isEqualTo(Moment.NONE);
     for (int nanos = 10; nanos <= 1000; nanos += 10) {
       timeline = timeline.with(moment(nanos), nanos);
     }
-    assertThat(timeline.before(1000, Duration.ofNanos(10))).isEqualTo(moment(990));
-    assertThat(timeline.before(1000, Duration.ofNanos(35))).isEqualTo(moment(960));
+    assertThat(timeline.lapsed(1000)).isEqualTo(moment(960));
     assertThat(timeline.newestFirst()).hasSize(5);
   }
 }
