@@ -1,16 +1,18 @@
 # shellcheck shell=bash disable=SC2154
 # The cases of charts.sh for a store with volumes.
 
-# make_certificates [DOMAIN]
+# The pods get the administrator's certificate too, so that commands can run in them.
 make_certificates() {
-  quietly "$ordinal" cert "ordinal$(printf ",ordinal-%d.ordinal-peers${1:-}" 0 1 2)" --client admin --client webhook
-  quietly k create secret generic ordinal-tls --from-file=replica.pem=certs/ordinal.pem
+  quietly "$ordinal" cert "ordinal$(printf ",ordinal-%d.ordinal-peers.ordinal.svc" 0 1 2)" --client admin --client webhook
+  quietly k create secret generic ordinal-tls --from-file=replica.pem=certs/ordinal.pem --from-file=certs/admin.pem
 }
 
 # in_store VERB...: runs a command in a replica's pod.
 in_store() {
-  k exec ordinal-0 -c replica -- /ordinal/ordinal "$@" --addresses ordinal:7001 --tls-cert /certs/replica.pem
+  k exec ordinal-0 -c replica -- /ordinal/ordinal "$@" --addresses ordinal:7001 --tls-cert /certs/admin.pem
 }
+
+grant_webhook() { quietly in_store access grant webhook --write kubernetes/ --subscribe kubernetes/ --to webhook; }
 
 all_vote() {
   are_ready ordinal 3 && (($(in_store member list | grep -cE 'voter.*[0-9]  +(ready|leads)$') == 3))
@@ -81,15 +83,14 @@ check_restore() {
 check_store() {
   local values=(
     --set "tls.enabled=true,tls.certificate=replica.pem,tls.key=,tls.authority="
-    --set "priorityClassName=system-cluster-critical,domain=.ordinal.svc"
+    --set "priorityClassName=system-cluster-critical,administrator=admin"
     --set "backup.destination=s3://backups/first,backup.endpoint=http://10.88.0.1:8333,backup.region=us-east-1,backup.options=--tls-cert /secrets/admin.pem"
   )
-  make_certificates .ordinal.svc
+  make_certificates
   start_s3
   step "installing"
   chart install ordinal "${values[@]}" --set "start=new,cluster=$(</proc/sys/kernel/random/uuid)" --wait --timeout 5m
-  chart upgrade ordinal --reuse-values --set start=join
-  quietly in_store put vegetable leek
+  eventually in_store put vegetable leek
   step "draining the leader's node"
   check_hand_over
   step "losing a volume"
@@ -102,6 +103,7 @@ check_store() {
   step "restoring the backup"
   check_restore "${values[@]}"
   step "installing the webhook on this store"
+  grant_webhook
   quietly k create secret generic store-client --from-file={tls.crt,tls.key}=certs/webhook.pem --from-file=ca.crt=certs/ca.pem
   chart install ordinal-webhook --set hold=1s,store.addresses=ordinal:7001,store.secretName=store-client --wait --timeout 5m
   eventually denies
@@ -138,7 +140,7 @@ changes_store() {
 
 # manifest NAME: prints it with the image of the test.
 manifest() {
-  sed "s|image: ordinal\$|image: $image|" "$release/kubernetes/$1.yaml"
+  sed "s|image: \"ordinal:.*|image: $image|" "$release/kubernetes/$1.yaml"
 }
 
 check_manifests() {
@@ -149,10 +151,12 @@ check_manifests() {
   step "installing"
   quietly k apply -f <(manifest tls) -f <(manifest ordinal) -f <(manifest backup) -f <(manifest webhook)
   eventually all_vote
+  grant_webhook
   # It has no destination here, so it only has to be allowed.
   eventually says pod/ k get pods -l app=ordinal-backup -o name
   eventually are_ready ordinal-webhook 2
-  manifest webhook-registration | sed "s/CA_BUNDLE/$(base64 -w 0 webhook-certs/ca.pem)/" | quietly kubectl apply -f -
+  manifest webhook-registration | sed "s/CA_BUNDLE/$(base64 -w 0 webhook-certs/ca.pem)/; s/TOKEN/$(openssl rand -hex 16)/" |
+    quietly kubectl apply -f -
   eventually denies
   pod_runs
   step "deleting the namespace"

@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2154
 # The cases of charts.sh for the webhook's chart, with its own store.
 
-epoch() { k get lease ordinal-webhook -o 'jsonpath={.spec.holderIdentity}'; }
+epoch() { k get configmap ordinal-webhook-seating -o 'jsonpath={.data.seating}' | jq -r .epoch; }
 copies() { pods ordinal-webhook | cut -d ' ' -f 1; }
 
 serves() {
@@ -74,17 +74,17 @@ check_install() {
 }
 
 check_repairs() {
-  local kind
+  local part
   step "installing with a wrong image, and upgrading"
   chart install ordinal-webhook --set failurePolicy=Fail,hold=1s,image=localhost/none:1,imagePullPolicy=Never
   eventually says '(.*ErrImageNeverPull){3}' k get pods
   chart upgrade ordinal-webhook --reuse-values --wait --timeout 5m
   serves
-  for kind in service lease clusterrolebinding deployment; do
-    step "deleting the $kind, and upgrading"
-    quietly k delete "$kind" ordinal-webhook
+  for part in {service,clusterrolebinding,deployment}/ordinal-webhook configmap/ordinal-webhook-seating; do
+    step "deleting $part, and upgrading"
+    quietly k delete "$part"
     eventually trial node1 1000
-    if [[ $kind == service ]]; then
+    if [[ $part == service/* ]]; then
       eventually says 'switched off' curl --silent "http://$(pods ordinal-webhook | sed -n '1s/.* //p'):7444/ready"
     fi
     pod_runs
@@ -192,7 +192,8 @@ check_life_cycle() {
   replaces_store delete_copies 3
   phase "uninstalling"
   quietly helm uninstall ordinal-webhook --namespace ordinal --wait
-  eventually says 'No resources' k get pods,leases,secrets
+  eventually says 'No resources' k get pods,secrets
+  says 'not found' k get configmap ordinal-webhook-seating || fail "the seating is left"
   says 'not found' kubectl get validatingwebhookconfiguration ordinal-webhook || fail "the registration is left"
   phase "ending the stream"
   touch enough

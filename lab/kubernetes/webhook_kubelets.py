@@ -140,10 +140,10 @@ def unlisted() -> str:
 
 def quota() -> str:
     """Deployments that name their nodes are over their quota. Another team's pods must get those nodes."""
-    history, before = History(), reviews(1)["admitted"]
+    history, before = History(), reviews(1)["refused"]
     for i, (node, size) in enumerate([("node1", 10), ("node2", 100), *[("node3", 25)] * 4]):
         deploy(f"pinned-{i}", 1, spec(size, nodeName=node), SPENT)
-    until("pods that never exist fill the nodes", lambda: reviews(1)["admitted"] >= before + 12, PATIENCE)
+    until("pods that never exist ask for the nodes", lambda: reviews(1)["refused"] >= before + 12, PATIENCE)
     for node in NODES:
         create("web-" + node, 90, on=node)
     for node in NODES:

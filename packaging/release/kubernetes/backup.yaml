@@ -31,7 +31,7 @@ spec:
     matchLabels: {app: ordinal-backup}
   template:
     metadata:
-      labels: {app: ordinal-backup}
+      labels: {app: ordinal-backup, ordinal.dev/client: "true"}
       # A change of the settings restarts the pod.
       annotations: {ordinal.dev/settings: "4f647d87bfe498605f5a2a7158c37ec691386c4f"}
     spec:
@@ -45,7 +45,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: backup
-          image: ordinal
+          image: "ordinal:0.10.0-SNAPSHOT"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false

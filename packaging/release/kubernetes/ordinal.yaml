@@ -1,8 +1,7 @@
-# A store of three replicas: `kubectl apply -f ordinal.yaml`. Clients in its namespace use ordinal:7001. tls.yaml gives it TLS.
+# A store of three replicas: `kubectl apply -f ordinal.yaml`. tls.yaml gives it TLS.
 #
-# Before the first start, set `cluster` to a new UUID. When all replicas are ready, set `start` to "join": from then on a replica
-# that has lost its volume joins the others as a new disk, instead of voting again after it has forgotten what it promised.
-# With `start: restore` and a key `restore`, each empty volume is filled from the backup in backup.yaml: see docs/operate/restarts.md.
+# Before the first start, set `cluster` to a new UUID. Clients use ordinal:7001, and need the label ordinal.dev/client=true.
+# With `start: restore` and a key `restore`, a new store is filled from the backup in backup.yaml: see docs/operate/restarts.md.
 #
 # Generated from the chart ordinal.
 apiVersion: policy/v1
@@ -21,9 +20,10 @@ metadata:
 data:
   cluster: 6f1c0a52-9d3e-4a7b-8f21-5f0c9b7e1d44
   start: new
+  # The pods replace the domain in these names with the one that the store was founded with, by default that of their namespace.
   members: >-
-    1=ordinal-0.ordinal-peers:7101/ordinal-0.ordinal-peers:7001,2=ordinal-1.ordinal-peers:7101/ordinal-1.ordinal-peers:7001,3=ordinal-2.ordinal-peers:7101/ordinal-2.ordinal-peers:7001
-  peers: ordinal-0.ordinal-peers:7101,ordinal-1.ordinal-peers:7101,ordinal-2.ordinal-peers:7101
+    1=ordinal-0.ordinal-peers.ordinal.svc:7101/ordinal-0.ordinal-peers.ordinal.svc:7001,2=ordinal-1.ordinal-peers.ordinal.svc:7101/ordinal-1.ordinal-peers.ordinal.svc:7001,3=ordinal-2.ordinal-peers.ordinal.svc:7101/ordinal-2.ordinal-peers.ordinal.svc:7001
+  peers: ordinal-0.ordinal-peers.ordinal.svc:7101,ordinal-1.ordinal-peers.ordinal.svc:7101,ordinal-2.ordinal-peers.ordinal.svc:7101
 ---
 apiVersion: v1
 kind: Service
@@ -65,6 +65,7 @@ spec:
     metadata:
       labels: {app: ordinal}
     spec:
+      serviceAccountName: ordinal-replica
       automountServiceAccountToken: false
       securityContext:
         runAsNonRoot: true
@@ -83,7 +84,7 @@ spec:
                   matchLabels: {app: ordinal}
       initContainers:
         - name: format
-          image: ordinal
+          image: "ordinal:0.10.0-SNAPSHOT"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -99,26 +100,36 @@ spec:
             - bash
             - -uc
             - |
-              if [ "$STORE_start" = restore ]; then
-                [ ! -e "/data/restored-$STORE_cluster" ] || exit 0
-                /ordinal/ordinal backup restore "$BACKUP_destination" $BACKUP_access $STORE_restore --cluster "$STORE_cluster" \
-                  --members "$STORE_members" --node $((${HOSTNAME##*-} + 1)) --dir /data/replica || exit
-                touch "/data/restored-$STORE_cluster" && exec sync -f /data
-                exit
-              fi
-              # A format that was cut off leaves no identity.
+              set -e
+              node=$((${HOSTNAME##*-} + 1))
+              options=(--record ordinal-founding --volume /data --cluster "$STORE_cluster" --node $node)
+              if [ "$STORE_start" = join ]; then options+=(--join); fi
+              if [ "${STORE_administrator:-}" ]; then options+=(--administrator "$STORE_administrator"); fi
+              # Data without an identity is of no use.
               [ -e /data/replica/identity ] || [ -e /data/replica/identity.copy ] || rm -rf /data/replica
-              if [ "$STORE_start" = new ]; then how=(--members "$STORE_members"); else how=(--join); fi
-              /ordinal/ordinal format --dir /data/replica --node $((${HOSTNAME##*-} + 1)) --cluster "$STORE_cluster" "${how[@]}"
-              code=$?
-              # 11: it was formatted before.
-              [ $code = 11 ] || exit $code
+              if [ ! -e /data/replica ]; then
+                # This leaves a ticket only if the node has never started.
+                /ordinal/ordinal store-pod "${options[@]}"
+                members=$(sed "s/\.ordinal-peers[^:]*:/.ordinal-peers$(</data/domain):/g" <<<"$STORE_members")
+                draft=(--dir /data/draft --cluster "$STORE_cluster" --node $node)
+                rm -rf /data/draft
+                if [ ! -e /data/ticket ]; then
+                  /ordinal/ordinal format "${draft[@]}" --join
+                elif [ "$STORE_start" = restore ]; then
+                  /ordinal/ordinal backup restore "$BACKUP_destination" $BACKUP_access $STORE_restore "${draft[@]}" --members "$members"
+                else
+                  /ordinal/ordinal format "${draft[@]}" --members "$members"
+                fi
+                mv /data/draft /data/replica
+              fi
+              exec /ordinal/ordinal store-pod "${options[@]}"
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: backup, mountPath: /secrets, readOnly: true}
+            - {name: account, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
       containers:
         - name: replica
-          image: ordinal
+          image: "ordinal:0.10.0-SNAPSHOT"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -139,8 +150,10 @@ spec:
             - bash
             - -euc
             - |
-              exec /ordinal/config/supervise server --dir /data/replica --node $((${HOSTNAME##*-} + 1)) --join "$STORE_peers" \
-                --address "$HOSTNAME.ordinal-peers:7101/$HOSTNAME.ordinal-peers:7001" \
+              host=$HOSTNAME.ordinal-peers$(</data/domain)
+              peers=$(sed "s/\.ordinal-peers[^:]*:/.ordinal-peers$(</data/domain):/g" <<<"$STORE_peers")
+              exec /ordinal/config/supervise server --dir /data/replica --node $((${HOSTNAME##*-} + 1)) --join "$peers" \
+                --address "$host:7101/$host:7001" \
                 --listen-peers 0.0.0.0:7101 --listen-clients 0.0.0.0:7001 ${STORE_options:-} $MORE_OPTIONS
           ports:
             - {name: peers, containerPort: 7101}
@@ -172,6 +185,13 @@ spec:
           secret: {secretName: ordinal-tls, optional: true, defaultMode: 288} # 0440
         - name: backup
           secret: {secretName: ordinal-backup, optional: true, defaultMode: 288}
+        # Only the first container may reach Kubernetes.
+        - name: account
+          projected:
+            sources:
+              - serviceAccountToken: {path: token}
+              - configMap: {name: kube-root-ca.crt}
+              - downwardAPI: {items: [{path: namespace, fieldRef: {fieldPath: metadata.namespace}}]}
   volumeClaimTemplates:
     - metadata:
         name: data
@@ -180,3 +200,46 @@ spec:
         resources:
           requests:
             storage: 10Gi
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: ordinal-replica
+---
+# The pods create this ConfigMap, and record in it which nodes have started. It is not part of the release, so it outlasts every
+# upgrade, rollback and sync.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: ordinal-replica
+rules:
+  - apiGroups: [""]
+    resources: [configmaps]
+    resourceNames: [ordinal-founding]
+    verbs: [get, create, patch, update]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: ordinal-replica
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: ordinal-replica}
+subjects:
+  - {kind: ServiceAccount, name: ordinal-replica}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: ordinal
+spec:
+  podSelector:
+    matchLabels: {app: ordinal}
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector: {matchLabels: {app: ordinal}}
+    # Clients. The second port is for etcd's API, if it is on.
+    - ports: [{port: 7001}, {port: 2379}]
+      from:
+        - podSelector: {matchLabels: {ordinal.dev/client: "true"}}
+    # Metrics and probes.
+    - ports: [{port: 7201}]

@@ -1,5 +1,6 @@
 # Makes the API server ask the webhook of webhook.yaml. Replace the value of caBundle with the output of
-# `base64 -w 0 webhook-certs/ca.pem`. Deleting this object switches the webhook off, so delete it before the rest.
+# `base64 -w 0 webhook-certs/ca.pem`, and the capitals in `path` with that of `openssl rand -hex 16`. Keep that path secret: by it the
+# webhook recognizes the API server. Deleting this object switches the webhook off, so delete it before the rest.
 #
 # Generated from the chart ordinal-webhook.
 apiVersion: admissionregistration.k8s.io/v1
@@ -13,7 +14,7 @@ webhooks:
     failurePolicy: Fail
     timeoutSeconds: 10
     clientConfig:
-      service: {namespace: ordinal, name: ordinal-webhook}
+      service: {namespace: ordinal, name: ordinal-webhook, path: /TOKEN}
       caBundle: CA_BUNDLE
     rules:
       - apiGroups: [""]

@@ -7,6 +7,7 @@
 #     --from-file=webhook.pem=webhook-certs/ordinal-webhook.ordinal.svc.pem
 #   kubectl apply -f webhook.yaml
 #
+# As the store's administrator, run `ordinal access grant webhook --write kubernetes/ --subscribe kubernetes/ --to webhook`.
 # Apply webhook-registration.yaml when it is ready. Give the store's pods the same priority class as these.
 #
 # Generated from the chart ordinal-webhook.
@@ -28,6 +29,18 @@ rules:
   - apiGroups: [resource.k8s.io]
     resources: [resourceclaims]
     verbs: [get, list, watch]
+  - apiGroups: [""]
+    resources: [resourcequotas]
+    verbs: [list]
+  # Its UID identifies the cluster.
+  - apiGroups: [""]
+    resources: [namespaces]
+    resourceNames: [kube-system]
+    verbs: [get]
+  - apiGroups: [admissionregistration.k8s.io]
+    resources: [validatingwebhookconfigurations]
+    resourceNames: [ordinal-webhook]
+    verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -48,6 +61,10 @@ rules:
   - apiGroups: [ordinal.dev]
     resources: [reviews]
     verbs: [answer]
+  - apiGroups: [apps]
+    resources: [deployments]
+    resourceNames: [ordinal-webhook]
+    verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -102,7 +119,7 @@ metadata:
   name: ordinal-webhook
   namespace: ordinal
   labels: {app: ordinal-webhook}
-  annotations: {ordinal.dev/store: "ordinal:7001"}
+  annotations: {ordinal.dev/store: "ordinal:7001", ordinal.dev/prefix: "kubernetes/"}
 spec:
   replicas: 2
   strategy:
@@ -112,7 +129,7 @@ spec:
     matchLabels: {app: ordinal-webhook}
   template:
     metadata:
-      labels: {app: ordinal-webhook}
+      labels: {app: ordinal-webhook, ordinal.dev/client: "true"}
     spec:
       serviceAccountName: ordinal-webhook
       priorityClassName: system-cluster-critical
@@ -141,19 +158,24 @@ spec:
             matchLabels: {app: ordinal-webhook}
       containers:
         - name: webhook
-          image: ordinal
+          image: "ordinal:0.10.0-SNAPSHOT"
           imagePullPolicy: IfNotPresent
           args:
-            - webhook
+            - webhook-pod
+            - --name=ordinal-webhook
+            - --namespace=ordinal
+            - --pod-ip=$(POD_IP)
             - --webhook-cert=/certs/webhook.pem
             - --listen=0.0.0.0:7443
             - --listen-metrics=0.0.0.0:7444
             - --hold=40s
             - --addresses=ordinal:7001
+            - --prefix=kubernetes/
             # Only for a store with TLS.
             - --tls-cert=/store/store.pem
           env:
             - {name: ORDINAL_JAVA_OPTS, value: ""}
+            - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
           ports:
             - {name: reviews, containerPort: 7443}
             - {name: metrics, containerPort: 7444}

@@ -1,7 +1,9 @@
-# The image that you have built. It is required, and your nodes must be able to pull it.
+# The image that you have built. It is required, and your nodes must be able to pull it. Without a tag, it gets the chart's version.
 image: ""
 imagePullPolicy: IfNotPresent
 imagePullSecrets: []
+# The name of its objects, here called NAME. By default, the release's name; in a parent chart, RELEASE-ordinal-webhook.
+fullnameOverride: ""
 
 # What happens while no copy is ready: `Ignore` binds pods unchecked, and `Fail` leaves them pending.
 failurePolicy: Ignore
@@ -15,24 +17,29 @@ checkResizes: true
 # order to start, such as that of your network plugin.
 exemptNamespaces: []
 # How long an admitted request keeps its capacity if it does not take effect. A new store also waits this long.
+# The API server gives up after 34 s, so with less a slow request can overbook a node.
 hold: 40s
 
 # By default, the pods make and renew their own certificates.
 certificate:
-  # A Secret that has tls.crt, tls.key and ca.crt for the name RELEASE.NAMESPACE.svc. The pods follow its changes.
+  # A Secret that has tls.crt, tls.key and ca.crt for the name NAME.NAMESPACE.svc. The pods follow its changes.
   secretName: ""
   # With an existing store, the pods can do without the right to change anything in Kubernetes. They then mount that Secret.
-  # They cannot switch the registration off, so delete that first. Change their store only by `helm upgrade`, and not by a rollback.
+  # They cannot switch the registration off, so delete that first.
   mounted:
     # The Secret's one key that has both the certificate and its private key.
     file: ""
     # The certificate's authority, in base64.
     caBundle: ""
+    # A secret by which the pods recognize the API server, from `openssl rand -hex 16`.
+    token: ""
 
 # By default, each of three pods holds a replica of the webhook's own store.
 store:
   # The replicas of an existing store, such as ordinal:7001.
   addresses: ""
+  # Its keys in that store. Each Kubernetes cluster needs its own prefix.
+  prefix: kubernetes/
   # The number of pods with an existing store.
   copies: 2
   # If that store has TLS, a Secret with the webhook's certificate as a client.

@@ -2,12 +2,12 @@
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "webhook.name" . }}
   namespace: {{ toYaml .Release.Namespace }}
   labels: {{ toJson .Values.monitoring.labels }}
 spec:
   selector:
-    matchLabels: {app: {{ .Release.Name }}}
+    matchLabels: {app: {{ include "webhook.name" . }}}
   podMetricsEndpoints:
     - port: metrics
       # The alerts expect this name.
@@ -16,7 +16,7 @@ spec:
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "webhook.name" . }}
   namespace: {{ toYaml .Release.Namespace }}
   labels: {{ toJson .Values.monitoring.labels }}
 spec:

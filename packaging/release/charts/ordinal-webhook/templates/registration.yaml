@@ -1,7 +1,7 @@
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "webhook.clusterName" . }}
 webhooks:
   - name: capacity.ordinal.dev
     admissionReviewVersions: [v1]
@@ -9,7 +9,7 @@ webhooks:
     failurePolicy: {{ .Values.failurePolicy }}
     timeoutSeconds: 10
     clientConfig:
-      service: {namespace: {{ toYaml .Release.Namespace }}, name: {{ .Release.Name }}}
+      service: {namespace: {{ toYaml .Release.Namespace }}, name: {{ include "webhook.name" . }}{{ with .Values.certificate.mounted.token }}, path: /{{ . }}{{ end }}}
       {{- with .Values.certificate.mounted.caBundle }}
       caBundle: {{ . }}
       {{- end }}
@@ -47,9 +47,9 @@ webhooks:
       # This object outlives the webhook's namespace, but the Role with this right does not.
       - name: is-installed
         expression: >-
-          authorizer.serviceAccount('{{ .Release.Namespace }}', '{{ .Release.Name }}').group('ordinal.dev').resource('reviews')
+          authorizer.serviceAccount('{{ .Release.Namespace }}', '{{ include "webhook.name" . }}').group('ordinal.dev').resource('reviews')
           .namespace('{{ .Release.Namespace }}').check('answer').allowed()
       # No copy can be ready once its ClusterRole is gone.
       - name: can-read
         expression: >-
-          authorizer.serviceAccount('{{ .Release.Namespace }}', '{{ .Release.Name }}').group('').resource('pods').check('list').allowed()
+          authorizer.serviceAccount('{{ .Release.Namespace }}', '{{ include "webhook.name" . }}').group('').resource('pods').check('list').allowed()

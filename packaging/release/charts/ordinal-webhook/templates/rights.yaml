@@ -1,4 +1,5 @@
-{{- $name := .Release.Name }}
+{{- $name := include "webhook.name" . }}
+{{- $clusterName := include "webhook.clusterName" . }}
 {{- $manages := not .Values.certificate.mounted.file -}}
 apiVersion: v1
 kind: ServiceAccount
@@ -7,7 +8,7 @@ kind: ServiceAccount
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
-  name: {{ $name }}
+  name: {{ $clusterName }}
 rules:
   - apiGroups: [""]
     resources: [nodes, pods]
@@ -15,18 +16,24 @@ rules:
   - apiGroups: [resource.k8s.io]
     resources: [resourceclaims]
     verbs: [get, list, watch]
-  {{- if $manages }}
+  - apiGroups: [""]
+    resources: [resourcequotas]
+    verbs: [list]
+  # Its UID identifies the cluster.
+  - apiGroups: [""]
+    resources: [namespaces]
+    resourceNames: [kube-system]
+    verbs: [get]
   - apiGroups: [admissionregistration.k8s.io]
     resources: [validatingwebhookconfigurations]
-    resourceNames: [{{ $name }}]
-    verbs: [get, patch]
-  {{- end }}
+    resourceNames: [{{ $clusterName }}]
+    verbs: [get{{ if $manages }}, patch{{ end }}]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
-  name: {{ $name }}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $name }}}
+  name: {{ $clusterName }}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $clusterName }}}
 subjects:
   - {kind: ServiceAccount, name: {{ $name }}, namespace: {{ toYaml .Release.Namespace }}}
 ---
@@ -38,14 +45,18 @@ rules:
   - apiGroups: [ordinal.dev]
     resources: [reviews]
     verbs: [answer]
+  - apiGroups: [apps]
+    resources: [deployments]
+    resourceNames: [{{ $name }}]
+    verbs: [get]
   {{- if $manages }}
   # The pods give up that right when a part of the release is deleted.
   - apiGroups: [""]
     resources: [namespaces]
     resourceNames: [{{ toYaml .Release.Namespace }}]
     verbs: [get]
-  - apiGroups: ["", apps]
-    resources: [services, deployments]
+  - apiGroups: [""]
+    resources: [services]
     resourceNames: [{{ $name }}]
     verbs: [get]
   - apiGroups: [rbac.authorization.k8s.io]
@@ -66,9 +77,9 @@ rules:
   {{- end }}
   {{- end }}
   {{- if not .Values.store.addresses }}
-  - apiGroups: [coordination.k8s.io]
-    resources: [leases]
-    resourceNames: [{{ $name }}]
+  - apiGroups: [""]
+    resources: [configmaps]
+    resourceNames: [{{ $name }}-seating]
     verbs: [get, update]
   {{- end }}
 ---

@@ -1,15 +1,17 @@
-{{- /* The pods fill these in. The chart creates them, because a right to create cannot be limited to a name. */}}
+{{- /* The pods fill these in. The chart creates them, so that they go with the release. */}}
 {{- if include "webhook.hasAuthority" . }}
 ---
 apiVersion: v1
 kind: Secret
 metadata:
-  name: {{ .Release.Name }}-authority
+  name: {{ include "webhook.name" . }}-authority
   namespace: {{ toYaml .Release.Namespace }}
 {{- end }}
 {{- if not .Values.store.addresses }}
 ---
-apiVersion: coordination.k8s.io/v1
-kind: Lease
-{{ include "webhook.metadata" . }}
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ include "webhook.name" . }}-seating
+  namespace: {{ toYaml .Release.Namespace }}
 {{- end }}

@@ -1,10 +1,7 @@
 {{- include "webhook.check" . }}
-{{- $name := .Release.Name }}
+{{- $name := include "webhook.name" . }}
 {{- $store := .Values.store }}
-{{- $certificate := .Values.certificate }}
-{{- $running := lookup "apps/v1" "Deployment" .Release.Namespace $name }}
-{{- $before := dig "metadata" "annotations" "ordinal.dev/store" $store.addresses $running }}
-{{- $noticesChanges := dig "spec" "template" "spec" "containers" (list dict) $running | first | dig "args" list | has "webhook-pod" -}}
+{{- $certificate := .Values.certificate -}}
 apiVersion: v1
 kind: Service
 {{ include "webhook.metadata" . }}
@@ -27,14 +24,11 @@ spec:
 apiVersion: apps/v1
 kind: Deployment
 {{ include "webhook.metadata" . }}
-  annotations: {ordinal.dev/store: {{ quote $store.addresses }}}
+  annotations: {ordinal.dev/store: {{ quote $store.addresses }}, ordinal.dev/prefix: {{ include "webhook.prefix" . | quote }}}
 spec:
   replicas: {{ $store.addresses | empty | ternary 3 $store.copies }}
   strategy:
-    {{- if and (ne $before $store.addresses) (not $noticesChanges) }}
-    # Two stores must never admit pods at the same time, and the running pods do not notice that the store has changed.
-    type: Recreate
-    {{- else if $store.addresses }}
+    {{- if $store.addresses }}
     type: RollingUpdate
     rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
     {{- else }}
@@ -47,7 +41,7 @@ spec:
     matchLabels: {app: {{ $name }}}
   template:
     metadata:
-      labels: {app: {{ $name }}}
+      labels: {app: {{ $name }}{{ if $store.addresses }}, ordinal.dev/client: "true"{{ end }}}
     spec:
       serviceAccountName: {{ $name }}
       {{- with .Values.priorityClassName }}
@@ -79,20 +73,17 @@ spec:
             matchLabels: {app: {{ $name }}}
       containers:
         - name: webhook
-          image: {{ required "image is missing: set it to the image that you have built, or add --reuse-values to an upgrade" .Values.image }}
+          image: {{ include "webhook.image" . }}
           imagePullPolicy: {{ .Values.imagePullPolicy }}
           args:
-            {{- if $certificate.mounted.file }}
-            - webhook
-            - --webhook-cert=/certs/{{ $certificate.mounted.file }}
-            {{- else }}
             - webhook-pod
             - --name={{ $name }}
             - --namespace={{ .Release.Namespace }}
             - --pod-ip=$(POD_IP)
-            {{- with $certificate.secretName }}
-            - --certificate-secret={{ . }}
-            {{- end }}
+            {{- if $certificate.mounted.file }}
+            - --webhook-cert=/certs/{{ $certificate.mounted.file }}
+            {{- else if $certificate.secretName }}
+            - --certificate-secret={{ $certificate.secretName }}
             {{- end }}
             - --listen=0.0.0.0:7443
             - --listen-metrics=0.0.0.0:7444
@@ -105,6 +96,7 @@ spec:
             {{- end }}
             {{- with $store.addresses }}
             - --addresses={{ . }}
+            - --prefix={{ include "webhook.prefix" $ }}
             {{- end }}
             {{- if $store.secretName }}
             # Only for a store with TLS.
@@ -118,9 +110,7 @@ spec:
             {{- end }}
           env:
             - {name: ORDINAL_JAVA_OPTS, value: {{ quote .Values.javaOptions }}}
-            {{- if not $certificate.mounted.file }}
             - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
-            {{- end }}
           ports:
             - {name: reviews, containerPort: 7443}
             - {name: metrics, containerPort: 7444}

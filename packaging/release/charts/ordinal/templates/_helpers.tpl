@@ -1,9 +1,34 @@
-{{- define "ordinal.start" -}}
-{{ required "start is missing: set it to new for a new store, and to join once that runs" .Values.start }}
+{{- define "ordinal.name" -}}
+{{ .Values.fullnameOverride | default .Release.Name }}
 {{- end }}
 
-{{- define "ordinal.peers" -}}
-{{ .Release.Name }}-peers{{ .Values.domain }}
+{{- /* Without a tag, a pod that moves could upgrade by itself. A colon before the last slash belongs to a registry's port. */}}
+{{- define "ordinal.image" -}}
+{{- $image := required "image is missing: set it to the image that you have built, or add --reuse-values to an upgrade" .Values.image }}
+{{- quote (regexMatch "[:@]" (base $image) | ternary $image (printf "%s:%s" $image .Chart.AppVersion)) }}
+{{- end }}
+
+{{- /* Refuses values that would be unsafe, or have no effect. */}}
+{{- define "ordinal.check" -}}
+{{- if eq (toString .Values.enabled) "false" }}
+{{- fail (printf "enabled is for a parent chart: add 'condition: %s.enabled' to its dependency" .Chart.Name) }}
+{{- end }}
+{{- if and .Values.tls.enabled (not .Values.administrator) }}
+{{- fail "administrator is missing: set it to the identity that manages the store, such as admin. It turns access control on, so first give the clients of a running store their rights" }}
+{{- end }}
+{{- if and .Values.administrator (not .Values.tls.enabled) }}
+{{- fail "administrator needs a certificate to prove its identity: set tls.enabled too" }}
+{{- end }}
+{{- end }}
+
+{{- define "ordinal.start" -}}
+{{ required "start is missing: set it to new for a new store" .Values.start }}
+{{- end }}
+
+{{- /* Shell code that puts the store's own domain into a list of addresses. */}}
+{{- define "ordinal.inDomain" -}}
+{{- $peers := printf "%s-peers" (include "ordinal.name" .) -}}
+sed "s/\.{{ $peers }}[^:]*:/.{{ $peers }}$(</data/domain):/g"
 {{- end }}
 
 {{- define "ordinal.options" -}}
@@ -38,7 +63,7 @@ securityContext:
 {{- end }}
 
 {{- define "ordinal.container" -}}
-image: {{ required "image is missing: set it to the image that you have built, or add --reuse-values to an upgrade" .Values.image }}
+image: {{ include "ordinal.image" . }}
 imagePullPolicy: {{ .Values.imagePullPolicy }}
 securityContext:
   allowPrivilegeEscalation: false
@@ -47,10 +72,10 @@ securityContext:
 
 {{- define "ordinal.settings" -}}
 envFrom:
-  - configMapRef: {name: {{ .Release.Name }}}
+  - configMapRef: {name: {{ include "ordinal.name" . }}}
     prefix: STORE_
-  - configMapRef: {name: {{ .Release.Name }}-tls, optional: true}
+  - configMapRef: {name: {{ include "ordinal.name" . }}-tls, optional: true}
     prefix: STORE_
-  - configMapRef: {name: {{ .Release.Name }}-backup, optional: true}
+  - configMapRef: {name: {{ include "ordinal.name" . }}-backup, optional: true}
     prefix: BACKUP_
 {{- end }}

@@ -1,5 +1,5 @@
 {{- if .Values.backup.destination }}
-{{- $name := .Release.Name -}}
+{{- $name := include "ordinal.name" . -}}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -25,7 +25,7 @@ spec:
     matchLabels: {app: {{ $name }}-backup}
   template:
     metadata:
-      labels: {app: {{ $name }}-backup}
+      labels: {app: {{ $name }}-backup, ordinal.dev/client: "true"}
       # A change of the settings restarts the pod.
       annotations: {ordinal.dev/settings: {{ toJson .Values.backup | sha1sum | quote }}}
     spec:

@@ -4,7 +4,7 @@
 apiVersion: v1
 kind: ResourceQuota
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ include "ordinal.name" . }}
   namespace: {{ toYaml .Release.Namespace }}
 spec:
   hard: {pods: "100"}

@@ -1,5 +1,6 @@
-{{- $name := .Release.Name }}
-{{- $peers := include "ordinal.peers" . }}
+{{- include "ordinal.check" . }}
+{{- $name := include "ordinal.name" . }}
+{{- $peers := printf "%s-peers%s" $name (.Values.domain | default (printf ".%s.svc" .Release.Namespace)) }}
 {{- $start := include "ordinal.start" . }}
 {{- $members := list }}
 {{- $seeds := list }}
@@ -21,6 +22,7 @@ data:
   {{- else if .Values.restore }}
   {{- fail "restore has no effect without start: restore" }}
   {{- end }}
+  # The pods replace the domain in these names with the one that the store was founded with, by default that of their namespace.
   members: >-
     {{ join "," $members }}
   peers: {{ join "," $seeds }}
@@ -75,9 +77,10 @@ spec:
       labels: {app: {{ $name }}}
       {{- with include "ordinal.options" . }}
       # A change of these options restarts the pods.
-      annotations: {ordinal.dev/tls: {{ quote . }}}
+      annotations: {ordinal.dev/tls: {{ quote . }}, ordinal.dev/administrator: {{ quote $.Values.administrator }}}
       {{- end }}
     spec:
+      serviceAccountName: {{ $name }}-replica
       {{- include "ordinal.pod" . | nindent 6 }}
       {{- with .Values.priorityClassName }}
       priorityClassName: {{ . }}
@@ -98,23 +101,33 @@ spec:
             - bash
             - -uc
             - |
-              if [ "$STORE_start" = restore ]; then
-                [ ! -e "/data/restored-$STORE_cluster" ] || exit 0
-                /ordinal/ordinal backup restore "$BACKUP_destination" $BACKUP_access $STORE_restore --cluster "$STORE_cluster" \
-                  --members "$STORE_members" --node $((${HOSTNAME##*-} + 1)) --dir /data/replica || exit
-                touch "/data/restored-$STORE_cluster" && exec sync -f /data
-                exit
-              fi
-              # A format that was cut off leaves no identity.
+              set -e
+              node=$((${HOSTNAME##*-} + 1))
+              options=(--record {{ $name }}-founding --volume /data --cluster "$STORE_cluster" --node $node{{ with .Values.domain }} --domain {{ squote . }}{{ end }})
+              if [ "$STORE_start" = join ]; then options+=(--join); fi
+              if [ "${STORE_administrator:-}" ]; then options+=(--administrator "$STORE_administrator"); fi
+              # Data without an identity is of no use.
               [ -e /data/replica/identity ] || [ -e /data/replica/identity.copy ] || rm -rf /data/replica
-              if [ "$STORE_start" = new ]; then how=(--members "$STORE_members"); else how=(--join); fi
-              /ordinal/ordinal format --dir /data/replica --node $((${HOSTNAME##*-} + 1)) --cluster "$STORE_cluster" "${how[@]}"
-              code=$?
-              # 11: it was formatted before.
-              [ $code = 11 ] || exit $code
+              if [ ! -e /data/replica ]; then
+                # This leaves a ticket only if the node has never started.
+                /ordinal/ordinal store-pod "${options[@]}"
+                members=$({{ include "ordinal.inDomain" . }} <<<"$STORE_members")
+                draft=(--dir /data/draft --cluster "$STORE_cluster" --node $node)
+                rm -rf /data/draft
+                if [ ! -e /data/ticket ]; then
+                  /ordinal/ordinal format "${draft[@]}" --join
+                elif [ "$STORE_start" = restore ]; then
+                  /ordinal/ordinal backup restore "$BACKUP_destination" $BACKUP_access $STORE_restore "${draft[@]}" --members "$members"
+                else
+                  /ordinal/ordinal format "${draft[@]}" --members "$members"
+                fi
+                mv /data/draft /data/replica
+              fi
+              exec /ordinal/ordinal store-pod "${options[@]}"
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: backup, mountPath: /secrets, readOnly: true}
+            - {name: account, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
       containers:
         - name: replica
           {{- include "ordinal.container" . | nindent 10 }}
@@ -128,8 +141,10 @@ spec:
             - bash
             - -euc
             - |
-              exec /ordinal/config/supervise server --dir /data/replica --node $((${HOSTNAME##*-} + 1)) --join "$STORE_peers" \
-                --address "$HOSTNAME.{{ $peers }}:7101/$HOSTNAME.{{ $peers }}:7001" \
+              host=$HOSTNAME.{{ $name }}-peers$(</data/domain)
+              peers=$({{ include "ordinal.inDomain" . }} <<<"$STORE_peers")
+              exec /ordinal/config/supervise server --dir /data/replica --node $((${HOSTNAME##*-} + 1)) --join "$peers" \
+                --address "$host:7101/$host:7001" \
                 --listen-peers 0.0.0.0:7101 --listen-clients 0.0.0.0:7001 ${STORE_options:-} $MORE_OPTIONS
           ports:
             - {name: peers, containerPort: 7101}
@@ -157,6 +172,13 @@ spec:
           secret: {secretName: {{ $name }}-tls, optional: {{ not .Values.tls.enabled }}, defaultMode: 288} # 0440
         - name: backup
           secret: {secretName: {{ $name }}-backup, optional: true, defaultMode: 288}
+        # Only the first container may reach Kubernetes.
+        - name: account
+          projected:
+            sources:
+              - serviceAccountToken: {path: token}
+              - configMap: {name: kube-root-ca.crt}
+              - downwardAPI: {items: [{path: namespace, fieldRef: {fieldPath: metadata.namespace}}]}
   volumeClaimTemplates:
     - metadata:
         name: data

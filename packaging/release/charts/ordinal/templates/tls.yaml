@@ -2,7 +2,10 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: {{ .Release.Name }}-tls
+  name: {{ include "ordinal.name" . }}-tls
 data:
   options: {{ include "ordinal.options" . }}
+  {{- if .Values.tls.required }}
+  administrator: {{ quote .Values.administrator }}
+  {{- end }}
 {{- end }}

@@ -5,9 +5,15 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.testbed.Program;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -65,6 +71,92 @@ class ChartValuesIT {
     assertThat(template(1, "ordinal-webhook")).contains("add --namespace ordinal");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "ordinal, true",
+    "registry:5000/team/ordinal, true",
+    "registry:5000/ordinal:1, false",
+    "registry/ordinal@sha256:0f, false"
+  })
+  void anImageWithoutATagGetsTheChartsVersion(String image, boolean lacksTag) throws Exception {
+    String pinned = lacksTag ? image + Verb.VERSION.replace("ordinal ", ":") : image;
+    String backup = ",backup.destination=s3://b/p,backup.endpoint=e";
+    for (String chart : List.of("ordinal-webhook", "ordinal --set " + CLUSTER + backup)) {
+      assertThat(valuesOf(template(0, chart + " -n o --set image=" + image), " image: "))
+          .containsOnly('"' + pinned + '"');
+    }
+  }
+
+  /** What follows {@code key} on each line that has it. */
+  private static List<String> valuesOf(String rendered, String key) {
+    return rendered.lines().filter(line -> line.contains(key)).map(line -> line.split(key)[1]).toList();
+  }
+
+  /** The kind and name of each object. */
+  private static List<String> names(String rendered) {
+    return Pattern.compile("(?m)^kind: (\\w+)\nmetadata:\n  name: (\\S+)")
+        .matcher(rendered)
+        .results()
+        .map(found -> found.group(1) + " " + found.group(2))
+        .toList();
+  }
+
+  @Test
+  void namesAreUniqueAcrossNamespaces() throws Exception {
+    assertThat(template(0, "ordinal -n shop --set " + CLUSTER))
+        .contains("1=r-0.r-peers.shop.svc:7101/r-0.r-peers.shop.svc:7001");
+    assertThat(names(template(0, "ordinal-webhook -n shop")))
+        .contains("ClusterRole r.shop", "ClusterRoleBinding r.shop")
+        .contains("ValidatingWebhookConfiguration r.shop");
+    assertThat(names(template(0, "ordinal-webhook -n ordinal")))
+        .contains("ClusterRole r", "ClusterRoleBinding r", "ValidatingWebhookConfiguration r");
+  }
+
+  @Test
+  void onlyChosenPodsReachTheStore() throws Exception {
+    String client = "ordinal.dev/client: \"true\"";
+    assertThat(template(0, "ordinal --set " + CLUSTER))
+        .contains("kind: NetworkPolicy", client)
+        .doesNotContain("\"podSelector\":{}", "namespaceSelector");
+    assertThat(template(0, "ordinal --set networkPolicy.enabled=false," + CLUSTER))
+        .doesNotContain("kind: NetworkPolicy");
+    assertThat(template(0, "ordinal-webhook -n o --set store.addresses=a:1,store.prefix=east/"))
+        .contains(client, "--prefix=east/");
+  }
+
+  @Test
+  void anUpgradeWithTheValuesOfAnEarlierChartKeepsItsClients() throws Exception {
+    assertThat(template(0, "ordinal --set networkPolicy=null," + CLUSTER))
+        .contains("- {\"podSelector\":{}}");
+  }
+
+  @Test
+  void bothChartsAreDependenciesOfOneParent(@TempDir Path parent) throws Exception {
+    Files.writeString(
+        parent.resolve("Chart.yaml"),
+        """
+        {apiVersion: v2, name: parent, version: 1.0.0, dependencies: [
+          {name: ordinal-store, version: ">0.0.0-0", condition: ordinal-store.enabled},
+          {name: ordinal-webhook, version: ">0.0.0-0", condition: ordinal-webhook.enabled}]}
+        """);
+    Files.writeString(
+        parent.resolve("values.yaml"),
+        """
+        global: {team: shop}
+        ordinal-webhook: {enabled: true, image: i}
+        ordinal-store: {enabled: true, image: i, start: new, cluster: %s, priorityClassName: system-x}
+        """
+            .formatted(new UUID(0, 1)));
+    helm(0, "package ordinal ordinal-webhook --destination " + parent.resolve("charts"));
+
+    assertThat(names(helm(0, "template r -n o " + parent)))
+        .contains("StatefulSet r", "Service r", "Service r-ordinal-webhook")
+        .doesNotHaveDuplicates()
+        .noneMatch(name -> name.startsWith("Lease"));
+    assertThat(names(helm(0, "template r -n o --set ordinal-store.enabled=false " + parent)))
+        .doesNotContain("StatefulSet r");
+  }
+
   @Test
   void textStaysText() throws Exception {
     assertThat(template(0, "ordinal-webhook -n 123"))
@@ -88,6 +180,11 @@ class ChartValuesIT {
         "ordinal|" + CLUSTER + ",start=restore,restore=x|needs backup.destination",
         "ordinal|" + CLUSTER + ",restore=x|has no effect",
         "ordinal|" + CLUSTER + ",image=|image is missing",
+        "ordinal|" + CLUSTER + ",tls.enabled=true|administrator is missing",
+        "ordinal|" + CLUSTER + ",administrator=admin|set tls.enabled too",
+        "ordinal|" + CLUSTER + ",enabled=false|condition: ordinal-store.enabled",
+        "ordinal-webhook|store.prefix=east/|set store.addresses too",
+        "ordinal-webhook|certificate.mounted.token=guess|does not match pattern",
         "ordinal-webhook|image=|image is missing",
         "ordinal-webhook|failurPolicy=Fail|failurPolicy",
         "ordinal-webhook|failurePolicy=Fail,reportOnly=true|set failurePolicy to Ignore",
@@ -95,7 +192,7 @@ class ChartValuesIT {
         "ordinal-webhook|store.addresses=a:1,store.key=k|set store.secretName too",
         "ordinal-webhook|sharedNodes.pool=20240101|want string",
         "ordinal-webhook|store.secretName=x|set store.addresses too",
-        "ordinal-webhook|certificate.mounted.file=x|needs its file and its caBundle"
+        "ordinal-webhook|certificate.mounted.file=x|needs its file, caBundle and token"
       })
   void valuesThatCannotWorkAreRefused(String chart, String values, String advice) throws Exception {
     assertThat(template(1, "%s -n o --set %s".formatted(chart, values))).contains(advice);

@@ -39,6 +39,7 @@ public final class Commands {
     PROGRAMS.put("etcd", "dev.ordinal.backup.EtcdMain");
     PROGRAMS.put("webhook", "dev.ordinal.kubernetes.WebhookMain");
     PROGRAMS.put("webhook-pod", "dev.ordinal.kubernetes.pod.PodMain");
+    PROGRAMS.put("store-pod", "dev.ordinal.kubernetes.pod.StorePodMain");
     PROGRAMS.put("console", "dev.ordinal.console.ConsoleMain");
     PROGRAMS.put("cluster", "dev.ordinal.manager.ClusterMain");
     PROGRAMS.put("node", "dev.ordinal.node.NodeMain");

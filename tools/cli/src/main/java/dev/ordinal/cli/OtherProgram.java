@@ -24,6 +24,7 @@ record OtherProgram(String name) implements Runnable {
           "unsafe-recover",
           "webhook",
           "webhook-pod",
+          "store-pod",
           "run",
           "chaos",
           "sim",

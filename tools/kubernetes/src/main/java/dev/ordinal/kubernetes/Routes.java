@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -46,8 +47,15 @@ final class Routes {
     this.failed = metrics.reviews("failed");
   }
 
-  ChannelHandler reviews(Executor workers) {
-    return new Handler(workers, (_, body) -> review(body));
+  /** A review holds capacity, so it must have a path that {@code isRegistered}. */
+  ChannelHandler reviews(Executor workers, Predicate<String> isRegistered) {
+    return new Handler(
+        workers,
+        (path, body) ->
+            isRegistered.test(path)
+                ? review(body)
+                : HttpListener.text(
+                    HttpResponseStatus.FORBIDDEN, "use the path in the webhook's registration"));
   }
 
   ChannelHandler monitoring(Executor workers) {

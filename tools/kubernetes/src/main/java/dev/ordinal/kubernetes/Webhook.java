@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** One running copy of the webhook. */
@@ -35,20 +36,23 @@ public final class Webhook implements AutoCloseable {
    * @param store is asked for each new connection
    * @param problem why this copy must not use its store at present, if there is such a reason. It
    *     is asked before and after each admission, and must not block
+   * @param isRegistered whether a review with this path comes from the API server
    */
   public static Webhook start(
       WebhookOptions options,
       TlsCredentials certificate,
       Supplier<ClientBuilder> store,
-      Supplier<Optional<String>> problem) {
-    return new Webhook(options, certificate, store, problem);
+      Supplier<Optional<String>> problem,
+      Predicate<String> isRegistered) {
+    return new Webhook(options, certificate, store, problem, isRegistered);
   }
 
   private Webhook(
       WebhookOptions options,
       TlsCredentials certificate,
       Supplier<ClientBuilder> connections,
-      Supplier<Optional<String>> problem) {
+      Supplier<Optional<String>> problem,
+      Predicate<String> isRegistered) {
     // The API server opens a connection for each review that finds none idle.
     HttpTls tls = HttpTls.withNativeHandshakes(new Encryption(certificate, true));
     client = options.connect();
@@ -73,7 +77,7 @@ public final class Webhook implements AutoCloseable {
     Routes routes = new Routes(reviewer, readiness, options.onlyReports(), metrics);
     reviews =
         HttpListener.start(
-            options.reviews(), tls::guard, limits(), workers -> () -> routes.reviews(workers));
+            options.reviews(), tls::guard, limits(), workers -> () -> routes.reviews(workers, isRegistered));
     monitoring =
         HttpListener.startPlaintext(
             options.monitoring(), HttpLimits.METRICS, workers -> () -> routes.monitoring(workers));

@@ -62,7 +62,8 @@ public final class WebhookMain extends Verb {
             options,
             credentials(),
             () -> OrdinalClient.builder(storeOptions.addresses()),
-            Optional::empty);
+            Optional::empty,
+            _ -> true);
     return serve(options.greeting(), new GracefulStop(webhook::close));
   }
 

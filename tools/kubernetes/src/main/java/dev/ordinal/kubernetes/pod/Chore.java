@@ -53,7 +53,7 @@ final class Chore implements AutoCloseable {
   }
 
   /** The library wraps what the network reported in exceptions that say nothing. */
-  private static String describe(RuntimeException failure) {
+  static String describe(RuntimeException failure) {
     if (failure instanceof KubernetesClientException api) {
       return api.getStatus() == null
           ? String.valueOf(Throwables.getRootCause(api))

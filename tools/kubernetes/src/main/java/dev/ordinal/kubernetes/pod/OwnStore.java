@@ -23,7 +23,7 @@ final class OwnStore implements AutoCloseable {
 
   private static final Duration POLL = Duration.ofMillis(250);
 
-  private final SeatLease lease;
+  private final SharedSeating seating;
   private final Occupant occupant;
   private final PodReplica replica;
   private final Chore rounds = new Chore("keep its seat in the store", ROUND, this::round);
@@ -43,8 +43,8 @@ final class OwnStore implements AutoCloseable {
     record Denied(String reason) implements Permit {}
   }
 
-  OwnStore(SeatLease lease, Occupant occupant, PodReplica replica) {
-    this.lease = lease;
+  OwnStore(SharedSeating seating, Occupant occupant, PodReplica replica) {
+    this.seating = seating;
     this.occupant = occupant;
     this.replica = replica;
   }
@@ -72,7 +72,7 @@ final class OwnStore implements AutoCloseable {
   private void round() {
     long began = System.nanoTime();
     try {
-      lease.update(this::step);
+      seating.update(this::step);
     } catch (KubernetesClientException e) {
       occupant.lostContact();
       throw e;
@@ -140,7 +140,7 @@ final class OwnStore implements AutoCloseable {
     upkeep.close();
     replica.stop();
     try {
-      lease.update(occupant::leaving);
+      seating.update(occupant::leaving);
     } catch (KubernetesClientException | IllegalStateException e) {
       LOG.info("its seat will expire, since it cannot be freed: {}", e.getMessage());
     }

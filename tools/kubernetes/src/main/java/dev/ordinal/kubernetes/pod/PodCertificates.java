@@ -165,7 +165,7 @@ final class PodCertificates {
             .admissionRegistration()
             .v1()
             .validatingWebhookConfigurations()
-            .withName(release.name());
+            .withName(release.registration());
     var found = registration.get();
     if (found != null) {
       String stored = found.getWebhooks().getFirst().getClientConfig().getCaBundle();

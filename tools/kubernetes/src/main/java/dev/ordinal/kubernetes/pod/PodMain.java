@@ -1,8 +1,10 @@
 package dev.ordinal.kubernetes.pod;
 
 import com.google.common.net.InetAddresses;
+import dev.ordinal.client.ClientBuilder;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.common.GracefulStop;
 import dev.ordinal.common.ListenFailure;
 import dev.ordinal.kubernetes.Webhook;
@@ -42,7 +44,7 @@ public final class PodMain extends Verb {
       names = "--name",
       required = true,
       paramLabel = "NAME",
-      description = "The name of the release, and so of its Service, Lease and registration.")
+      description = "The name of its Service and Deployment.")
   private String name = "";
 
   @Option(
@@ -68,6 +70,14 @@ public final class PodMain extends Verb {
   private @Nullable String certificateSecret;
 
   @Option(
+      names = "--webhook-cert",
+      paramLabel = "FILE",
+      description =
+          "A file with the certificate for the API server, and its key. With it, the pod changes"
+              + " nothing in Kubernetes. It needs --addresses.")
+  private @Nullable Path mountedCertificate;
+
+  @Option(
       names = "--addresses",
       split = ",",
       paramLabel = "HOST:PORT",
@@ -76,6 +86,13 @@ public final class PodMain extends Verb {
 
   @Mixin private TlsOptions storeTls = new TlsOptions();
   @Mixin private WebhookOptions options = new WebhookOptions();
+
+  /** When this pod may admit, and whose reviews. */
+  private record Gate(Supplier<Optional<String>> problem, SecretPath path) {
+    Gate and(Supplier<Optional<String>> further) {
+      return new Gate(() -> problem.get().or(further), path);
+    }
+  }
 
   private PodMain() {}
 
@@ -102,61 +119,69 @@ public final class PodMain extends Verb {
     if (addresses.isEmpty() && storeTls.settings().isPresent()) {
       throw usage("the options for TLS are for an existing store: add --addresses");
     }
+    if (mountedCertificate != null && (addresses.isEmpty() || certificateSecret != null)) {
+      throw usage("--webhook-cert needs --addresses, and excludes --certificate-secret");
+    }
     KubernetesClient client = options.connect();
     Release release = new Release(namespace, name);
+    StoreChoice choice = new StoreChoice(client, release, addresses, options.prefix());
+    choice.start();
+    SecretPath path = new SecretPath(client, release);
+    path.start();
+    Gate gate = new Gate(() -> choice.problem().or(path::problem), path);
+    Runnable stop =
+        mountedCertificate == null
+            ? managing(client, release, gate)
+            : withExistingStore(TlsSettings.of(mountedCertificate), gate);
+    return serve(options.greeting(), new GracefulStop(stop, STOP_MAX));
+  }
+
+  /** Also looks after its certificates and its registration. Returns what stops it. */
+  private Runnable managing(KubernetesClient client, Release release, Gate gate)
+      throws IOException {
     // The container's own files, which a restart discards.
     Path dir = Files.createTempDirectory("ordinal-pod-");
     Removal removal = new Removal(client, release, addresses.isEmpty());
     removal.start();
-    StoreChoice choice = new StoreChoice(client, release, addresses);
-    choice.start();
-    Supplier<Optional<String>> outdated = () -> choice.problem().or(removal::problem);
     Optional<String> replicaIp = Optional.of(ip).filter(_ -> addresses.isEmpty());
     PodCertificates certificates =
         new PodCertificates(client, release, replicaIp, certificateSecret, dir);
     certificates.start();
-    Runnable stop =
-        addresses.isEmpty()
-            ? withOwnStore(new SeatLease(client, release), certificates, outdated, dir)
-            : withExistingStore(certificates, outdated);
-    return serve(options.greeting(), new GracefulStop(stop, STOP_MAX));
+    Gate installed = gate.and(removal::problem);
+    return addresses.isEmpty()
+        ? withOwnStore(new SharedSeating(client, release), certificates, installed, dir)
+        : withExistingStore(certificates.forApiServer(), installed.and(certificates::problem));
   }
 
   /** Returns what stops it. */
-  private Runnable withExistingStore(
-      PodCertificates certificates, Supplier<Optional<String>> outdated) {
-    Webhook webhook =
-        Webhook.start(
-            options,
-            new TlsCredentials(certificates.forApiServer()),
-            () -> OrdinalClient.builder(addresses),
-            () -> outdated.get().or(certificates::problem));
-    return webhook::close;
+  private Runnable withExistingStore(TlsSettings certificate, Gate gate) {
+    return start(certificate, () -> OrdinalClient.builder(addresses), gate)::close;
   }
 
   /** Returns what stops it. */
   private Runnable withOwnStore(
-      SeatLease lease,
-      PodCertificates certificates,
-      Supplier<Optional<String>> outdated,
-      Path dir) {
+      SharedSeating seating, PodCertificates certificates, Gate gate, Path dir) {
     PodReplica replica =
-        new PodReplica(dir.resolve("replica"), ip, certificates.forStore(), lease.release().host());
-    OwnStore store = new OwnStore(lease, new Occupant(newId(), ip, PodMain::newId), replica);
+        new PodReplica(dir.resolve("replica"), ip, certificates.forStore(), seating.release().host());
+    OwnStore store = new OwnStore(seating, new Occupant(newId(), ip, PodMain::newId), replica);
     // Through its own replica, the client learns only of members of the current epoch.
     Webhook webhook =
-        Webhook.start(
-            options,
-            new TlsCredentials(certificates.forApiServer()),
+        start(
+            certificates.forApiServer(),
             () ->
                 OrdinalClient.builder(List.of(replica.clientAddress()))
                     .tls(certificates.forStore()),
-            () -> outdated.get().or(store::problem).or(certificates::problem));
+            gate.and(store::problem).and(certificates::problem));
     store.start(webhook::reconnect);
     return () -> {
       webhook.close();
       store.close();
     };
+  }
+
+  private Webhook start(TlsSettings certificate, Supplier<ClientBuilder> store, Gate gate) {
+    return Webhook.start(
+        options, new TlsCredentials(certificate), store, gate.problem(), gate.path()::matches);
   }
 
   private static String newId() {

@@ -11,6 +11,15 @@ record Release(String namespace, String name) {
     return name + "-authority";
   }
 
+  String seating() {
+    return name + "-seating";
+  }
+
+  /** Unique across namespaces, by the rule of the chart's {@code webhook.clusterName}. */
+  String registration() {
+    return namespace.equals("ordinal") ? name : name + "." + namespace;
+  }
+
   String lacks(String kind, String object) {
     return "the %s %s/%s does not exist; 'helm upgrade' creates it again"
         .formatted(kind, namespace, object);

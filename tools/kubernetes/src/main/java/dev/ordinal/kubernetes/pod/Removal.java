@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Switches the registration off when somebody deletes the release's namespace, Deployment, Service
- * or Lease. Otherwise the policy Fail would block pods until the rest is gone too. The registration
+ * or seating. Otherwise the policy Fail would block pods until the rest is gone too. The registration
  * is in force only while the release's RoleBinding exists, so this deletes that.
  */
 final class Removal {
@@ -23,14 +23,14 @@ final class Removal {
 
   private final KubernetesClient client;
   private final Release release;
-  private final boolean needsLease;
+  private final boolean needsSeating;
   private final Chore rounds = new Chore("check that it is still installed", ROUND, this::round);
   private volatile boolean isOff;
 
-  Removal(KubernetesClient client, Release release, boolean needsLease) {
+  Removal(KubernetesClient client, Release release, boolean needsSeating) {
     this.client = client;
     this.release = release;
-    this.needsLease = needsLease;
+    this.needsSeating = needsSeating;
   }
 
   void start() {
@@ -72,8 +72,9 @@ final class Removal {
     if (isDeleted(client.services().inNamespace(namespace).withName(name).get())) {
       return Optional.of("Service");
     }
-    return needsLease && isDeleted(client.leases().inNamespace(namespace).withName(name).get())
-        ? Optional.of("Lease")
+    return needsSeating
+            && isDeleted(client.configMaps().inNamespace(namespace).withName(release.seating()).get())
+        ? Optional.of("ConfigMap")
         : Optional.empty();
   }
 

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -12,22 +13,33 @@ import java.util.Optional;
  */
 final class StoreChoice {
   /** Has the value {@code store.addresses} of the chart. */
-  private static final String ANNOTATION = "ordinal.dev/store";
+  private static final String ADDRESSES = "ordinal.dev/store";
+
+  /** Has the value {@code store.prefix}. */
+  private static final String PREFIX = "ordinal.dev/prefix";
 
   /** A new pod needs longer than this to become ready. */
   private static final Duration ROUND = Duration.ofSeconds(1);
 
   private final KubernetesClient client;
   private final Release release;
-  private final String own;
+  private final Choice own;
   private final Chore rounds = new Chore("check which store is chosen", ROUND, this::round);
-  private volatile String chosen;
+  private volatile Choice chosen;
+
+  private record Choice(String addresses, String prefix) {
+    String describe() {
+      return addresses.isEmpty()
+          ? "the pods' own store"
+          : "the prefix %s of the store at %s".formatted(prefix, addresses);
+    }
+  }
 
   /** {@code addresses} is empty if the pod holds a replica itself. */
-  StoreChoice(KubernetesClient client, Release release, List<String> addresses) {
+  StoreChoice(KubernetesClient client, Release release, List<String> addresses, String prefix) {
     this.client = client;
     this.release = release;
-    this.own = String.join(",", addresses);
+    this.own = new Choice(String.join(",", addresses), prefix);
     this.chosen = own;
   }
 
@@ -36,25 +48,22 @@ final class StoreChoice {
   }
 
   Optional<String> problem() {
-    String now = chosen;
+    Choice now = chosen;
     return now.equals(own)
         ? Optional.empty()
         : Optional.of(
             "it uses %s, but its Deployment has changed to %s, so it waits to be replaced"
-                .formatted(describe(own), describe(now)));
-  }
-
-  private static String describe(String addresses) {
-    return addresses.isEmpty() ? "the pods' own store" : "the store at " + addresses;
+                .formatted(own.describe(), now.describe()));
   }
 
   private void round() {
     Deployment deployment =
         client.apps().deployments().inNamespace(release.namespace()).withName(release.name()).get();
     if (deployment != null) {
-      String value = deployment.getMetadata().getAnnotations().getOrDefault(ANNOTATION, own);
+      Map<String, String> values = deployment.getMetadata().getAnnotations();
+      String addresses = values.getOrDefault(ADDRESSES, own.addresses());
       // Like the parser of --addresses, this ignores commas at the end.
-      chosen = value.replaceFirst(",+$", "");
+      chosen = new Choice(addresses.replaceFirst(",+$", ""), values.getOrDefault(PREFIX, own.prefix()));
     }
   }
 }
