@@ -78,7 +78,7 @@ public record Ledger(String prefix, String cluster, ReadView view) {
 
   /** Takes a prefix that has no owner. */
   public Transaction take() {
-    return Transaction.reading(view).read(ownerKey()).put(ownerKey(), Value.of(cluster)).build();
+    return reading().read(ownerKey()).put(ownerKey(), Value.of(cluster)).build();
   }
 
   /** Empty if there is none. */
@@ -126,7 +126,12 @@ public record Ledger(String prefix, String cluster, ReadView view) {
   }
 
   private Transaction.Builder asOwner() {
-    return Transaction.reading(view).require(Guard.valueEquals(ownerKey(), Value.of(cluster)));
+    return reading().require(Guard.valueEquals(ownerKey(), Value.of(cluster)));
+  }
+
+  /** It conflicts only with what it names, since many requests plan on one view. */
+  private Transaction.Builder reading() {
+    return Transaction.reading(view.history(), view.order());
   }
 
   /**
