@@ -125,6 +125,12 @@ check_founding() {
   lose_volumes 0
 }
 
+# Fails until the account is clearly younger than the StatefulSet.
+renew_account() {
+  k delete serviceaccount ordinal-replica && k create serviceaccount ordinal-replica && log_in ordinal-replica &&
+    k get statefulset/ordinal serviceaccount/ordinal-replica -o json | jq -e '[.items[].metadata.creationTimestamp | fromdate] | .[1] > .[0] + 2'
+}
+
 check_adoption() {
   local pod members=''
   sync_store '' "start=new,cluster=$first"
@@ -134,10 +140,12 @@ check_adoption() {
     start "pod-$pod" "$ordinal" server --dir "volume-$pod/replica" --node $((pod + 1)) --memory 512m --tls-cert certs/replica.pem --require-tls
   done
   eventually as_stranger put task/web running
-  step "replacing one pod after the other, of which the second has lost its volume"
+  # The account comes only with the upgrade.
+  eventually renew_account
+  step "replacing one pod after the other, of which the first has lost its volume"
   for pod in 2 1 0; do
     stop "pod-$pod" TERM
-    if ((pod == 1)); then lose_volumes 1; fi
+    if ((pod == 2)); then lose_volumes 2; fi
     run_pod "$pod"
     eventually is_ready "$pod"
   done

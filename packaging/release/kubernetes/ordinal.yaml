@@ -4,6 +4,54 @@
 # With `start: restore` and a key `restore`, a new store is filled from the backup in backup.yaml: see docs/operate/restarts.md.
 #
 # Generated from the chart ordinal.
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: ordinal-replica
+---
+# The pods create this ConfigMap, and record in it which nodes have started. It is not part of the release, so it outlasts every
+# upgrade, rollback and sync.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: ordinal-replica
+rules:
+  - apiGroups: [""]
+    resources: [configmaps]
+    resourceNames: [ordinal-founding]
+    verbs: [get, create, patch, update]
+  # A StatefulSet that is older than its account has run without that record, so its pods only join.
+  - apiGroups: ["", apps]
+    resources: [serviceaccounts, statefulsets]
+    resourceNames: [ordinal, ordinal-replica]
+    verbs: [get]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: ordinal-replica
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: ordinal-replica}
+subjects:
+  - {kind: ServiceAccount, name: ordinal-replica}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: ordinal
+spec:
+  podSelector:
+    matchLabels: {app: ordinal}
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector: {matchLabels: {app: ordinal}}
+    # Clients. The second port is for etcd's API, if it is on.
+    - ports: [{port: 7001}, {port: 2379}]
+      from:
+        - podSelector: {matchLabels: {ordinal.dev/client: "true"}}
+    # Metrics and probes.
+    - ports: [{port: 7201}]
+---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -102,7 +150,7 @@ spec:
             - |
               set -e
               node=$((${HOSTNAME##*-} + 1))
-              options=(--record ordinal-founding --volume /data --cluster "$STORE_cluster" --node $node)
+              options=(--name ordinal --volume /data --cluster "$STORE_cluster" --node $node)
               if [ "$STORE_start" = join ]; then options+=(--join); fi
               if [ "${STORE_administrator:-}" ]; then options+=(--administrator "$STORE_administrator"); fi
               # Data without an identity is of no use.
@@ -200,46 +248,3 @@ spec:
         resources:
           requests:
             storage: 10Gi
----
-apiVersion: v1
-kind: ServiceAccount
-metadata:
-  name: ordinal-replica
----
-# The pods create this ConfigMap, and record in it which nodes have started. It is not part of the release, so it outlasts every
-# upgrade, rollback and sync.
-apiVersion: rbac.authorization.k8s.io/v1
-kind: Role
-metadata:
-  name: ordinal-replica
-rules:
-  - apiGroups: [""]
-    resources: [configmaps]
-    resourceNames: [ordinal-founding]
-    verbs: [get, create, patch, update]
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: RoleBinding
-metadata:
-  name: ordinal-replica
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: ordinal-replica}
-subjects:
-  - {kind: ServiceAccount, name: ordinal-replica}
----
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: ordinal
-spec:
-  podSelector:
-    matchLabels: {app: ordinal}
-  policyTypes: [Ingress]
-  ingress:
-    - from:
-        - podSelector: {matchLabels: {app: ordinal}}
-    # Clients. The second port is for etcd's API, if it is on.
-    - ports: [{port: 7001}, {port: 2379}]
-      from:
-        - podSelector: {matchLabels: {ordinal.dev/client: "true"}}
-    # Metrics and probes.
-    - ports: [{port: 7201}]

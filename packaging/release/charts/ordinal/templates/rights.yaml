@@ -15,6 +15,11 @@ rules:
     resources: [configmaps]
     resourceNames: [{{ $name }}-founding]
     verbs: [get, create, patch, update]
+  # A StatefulSet that is older than its account has run without that record, so its pods only join.
+  - apiGroups: ["", apps]
+    resources: [serviceaccounts, statefulsets]
+    resourceNames: [{{ $name }}, {{ $name }}-replica]
+    verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -103,7 +103,7 @@ spec:
             - |
               set -e
               node=$((${HOSTNAME##*-} + 1))
-              options=(--record {{ $name }}-founding --volume /data --cluster "$STORE_cluster" --node $node{{ with .Values.domain }} --domain {{ squote . }}{{ end }})
+              options=(--name {{ $name }} --volume /data --cluster "$STORE_cluster" --node $node{{ with .Values.domain }} --domain {{ squote . }}{{ end }})
               if [ "$STORE_start" = join ]; then options+=(--join); fi
               if [ "${STORE_administrator:-}" ]; then options+=(--administrator "$STORE_administrator"); fi
               # Data without an identity is of no use.

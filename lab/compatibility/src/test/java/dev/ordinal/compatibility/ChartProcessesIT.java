@@ -33,6 +33,7 @@ class ChartProcessesIT {
         "required".equals(System.getenv("ORDINAL_NAMESPACES"))
             || "root".equals(System.getProperty("user.name")),
         "skipped: a network namespace needs root");
-    assertThat(LabScript.run("lab/kubernetes/chart-processes.sh", name)).contains(name + " holds\n");
+    assertThat(LabScript.run("lab/kubernetes/chart-processes.sh", name))
+        .contains(name + " holds\n");
   }
 }

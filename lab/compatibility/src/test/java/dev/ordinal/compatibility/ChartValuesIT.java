@@ -89,7 +89,11 @@ class ChartValuesIT {
 
   /** What follows {@code key} on each line that has it. */
   private static List<String> valuesOf(String rendered, String key) {
-    return rendered.lines().filter(line -> line.contains(key)).map(line -> line.split(key)[1]).toList();
+    return rendered
+        .lines()
+        .filter(line -> line.contains(key))
+        .map(line -> line.split(key)[1])
+        .toList();
   }
 
   /** The kind and name of each object. */
@@ -144,7 +148,8 @@ class ChartValuesIT {
         """
         global: {team: shop}
         ordinal-webhook: {enabled: true, image: i}
-        ordinal-store: {enabled: true, image: i, start: new, cluster: %s, priorityClassName: system-x}
+        ordinal-store: {enabled: true, image: i, start: new, cluster: %s,
+          priorityClassName: system-x}
         """
             .formatted(new UUID(0, 1)));
     helm(0, "package ordinal ordinal-webhook --destination " + parent.resolve("charts"));

@@ -142,7 +142,9 @@ class ReleaseFolderIT {
   void theChartsAreComplete() throws Exception {
     String helm = "\"$KUBELET_TOOLS/bin/helm\" template a -n ordinal --set image=i ";
     String store =
-        "ordinal-store-" + version + ".tgz --set start=new,cluster=3f0c8a52-7b1e-4c6d-9a34-5e2f1d0b8c77";
+        "ordinal-store-"
+            + version
+            + ".tgz --set start=new,cluster=3f0c8a52-7b1e-4c6d-9a34-5e2f1d0b8c77";
 
     assertThat(shell(release, helm + store)).contains("kind: StatefulSet");
     assertThat(shell(release, helm + "ordinal-webhook-*.tgz"))

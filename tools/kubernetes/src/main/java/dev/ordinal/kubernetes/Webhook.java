@@ -77,7 +77,10 @@ public final class Webhook implements AutoCloseable {
     Routes routes = new Routes(reviewer, readiness, options.onlyReports(), metrics);
     reviews =
         HttpListener.start(
-            options.reviews(), tls::guard, limits(), workers -> () -> routes.reviews(workers, isRegistered));
+            options.reviews(),
+            tls::guard,
+            limits(),
+            workers -> () -> routes.reviews(workers, isRegistered));
     monitoring =
         HttpListener.startPlaintext(
             options.monitoring(), HttpLimits.METRICS, workers -> () -> routes.monitoring(workers));

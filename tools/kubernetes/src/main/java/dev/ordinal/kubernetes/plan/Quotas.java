@@ -59,7 +59,8 @@ public record Quotas(List<ResourceQuota> all) {
     Quantity used = quota.getStatus().getUsed().get(name);
     if (growth <= 0
         || used == null
-        || growth <= Resources.amount(resource, hard.getValue()) - Resources.amount(resource, used)) {
+        || growth
+            <= Resources.amount(resource, hard.getValue()) - Resources.amount(resource, used)) {
       return Optional.empty();
     }
     return Optional.of(

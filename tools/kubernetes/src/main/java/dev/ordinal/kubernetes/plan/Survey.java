@@ -165,7 +165,9 @@ public final class Survey {
   private Verdict waitForRivals(String lack) {
     boolean joins = !claim.isCreation() && rivals().anyMatch(each -> each.owner().isEmpty());
     return new Verdict.Blocked(
-        lack + "; requests that are under way hold capacity, so try again", PATIENCE_MAX, joins ? Optional.of(waiters.join(claim)) : Optional.empty());
+        lack + "; requests that are under way hold capacity, so try again",
+        PATIENCE_MAX,
+        joins ? Optional.of(waiters.join(claim)) : Optional.empty());
   }
 
   /** What is charged for deferred resizes that the kubelet still cannot grant. */

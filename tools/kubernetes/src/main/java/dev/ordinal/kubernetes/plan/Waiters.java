@@ -14,7 +14,8 @@ import java.util.Optional;
 /**
  * The bindings and resizes that wait for doubtful creations on a node to lapse. New creations leave
  * them what they need. Otherwise a controller whose pods another webhook denies could keep the
- * node, by replacing each charge that lapses. Safety does not depend on these rows, so they simply expire.
+ * node, by replacing each charge that lapses. Safety does not depend on these rows, so they simply
+ * expire.
  */
 public record Waiters(Ledger ledger, String node) {
   /** Outlasts the 10 s for which Kubernetes' scheduler backs off after a refusal. */

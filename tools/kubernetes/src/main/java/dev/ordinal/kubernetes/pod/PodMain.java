@@ -162,7 +162,8 @@ public final class PodMain extends Verb {
   private Runnable withOwnStore(
       SharedSeating seating, PodCertificates certificates, Gate gate, Path dir) {
     PodReplica replica =
-        new PodReplica(dir.resolve("replica"), ip, certificates.forStore(), seating.release().host());
+        new PodReplica(
+            dir.resolve("replica"), ip, certificates.forStore(), seating.release().host());
     OwnStore store = new OwnStore(seating, new Occupant(newId(), ip, PodMain::newId), replica);
     // Through its own replica, the client learns only of members of the current epoch.
     Webhook webhook =

@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Switches the registration off when somebody deletes the release's namespace, Deployment, Service
- * or seating. Otherwise the policy Fail would block pods until the rest is gone too. The registration
- * is in force only while the release's RoleBinding exists, so this deletes that.
+ * or seating. Otherwise the policy Fail would block pods until the rest is gone too. The
+ * registration is in force only while the release's RoleBinding exists, so this deletes that.
  */
 final class Removal {
   private static final Logger LOG = LoggerFactory.getLogger(Removal.class);
@@ -73,7 +73,8 @@ final class Removal {
       return Optional.of("Service");
     }
     return needsSeating
-            && isDeleted(client.configMaps().inNamespace(namespace).withName(release.seating()).get())
+            && isDeleted(
+                client.configMaps().inNamespace(namespace).withName(release.seating()).get())
         ? Optional.of("ConfigMap")
         : Optional.empty();
   }

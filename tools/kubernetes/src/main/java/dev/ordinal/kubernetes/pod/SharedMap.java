@@ -16,8 +16,7 @@ record SharedMap(KubernetesClient client, String namespace, String name) {
 
   /** Keeps the data if it exists. Unlike a plain creation, this needs a right to one name only. */
   void create() {
-    ConfigMap empty =
-        new ConfigMapBuilder().withNewMetadata().withName(name).endMetadata().build();
+    ConfigMap empty = new ConfigMapBuilder().withNewMetadata().withName(name).endMetadata().build();
     ConfigMap _ = maps().resource(empty).fieldManager("ordinal-create").serverSideApply();
   }
 

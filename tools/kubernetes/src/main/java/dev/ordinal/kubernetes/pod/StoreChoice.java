@@ -63,7 +63,8 @@ final class StoreChoice {
       Map<String, String> values = deployment.getMetadata().getAnnotations();
       String addresses = values.getOrDefault(ADDRESSES, own.addresses());
       // Like the parser of --addresses, this ignores commas at the end.
-      chosen = new Choice(addresses.replaceFirst(",+$", ""), values.getOrDefault(PREFIX, own.prefix()));
+      chosen =
+          new Choice(addresses.replaceFirst(",+$", ""), values.getOrDefault(PREFIX, own.prefix()));
     }
   }
 }

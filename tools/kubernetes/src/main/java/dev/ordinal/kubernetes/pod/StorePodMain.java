@@ -4,12 +4,15 @@ import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.FatalErrors;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -27,12 +30,15 @@ import picocli.CommandLine.Option;
 public final class StorePodMain extends Verb {
   private static final int RETRIES = 2;
 
+  /** Between the objects of one installation, which different API servers may have created. */
+  private static final Duration SKEW_MAX = Duration.ofSeconds(2);
+
   @Option(
-      names = "--record",
+      names = "--name",
       required = true,
       paramLabel = "NAME",
-      description = "The ConfigMap for that record, in the pod's namespace. It creates it.")
-  private String recordName = "";
+      description = "The name of its StatefulSet. The record is the ConfigMap NAME-founding.")
+  private String name = "";
 
   @Option(names = "--volume", required = true, paramLabel = "DIR", description = "The volume.")
   private Path root = Path.of("");
@@ -94,9 +100,9 @@ public final class StorePodMain extends Verb {
     config.setRequestRetryBackoffLimit(RETRIES);
     try (KubernetesClient client = new KubernetesClientBuilder().withConfig(config).build()) {
       String namespace = Objects.requireNonNullElse(client.getNamespace(), "default");
-      register(volume, new SharedMap(client, namespace, recordName));
+      register(volume, new SharedMap(client, namespace, name + "-founding"));
     } catch (KubernetesClientException e) {
-      String why = "cannot write the ConfigMap %s: %s".formatted(recordName, Chore.describe(e));
+      String why = "cannot record its start in Kubernetes: " + Chore.describe(e);
       // A volume that was recorded before must start while the API server is down.
       if (!volume.hasData() || !volume.hasDomain()) {
         throw new IllegalStateException(why, e);
@@ -110,19 +116,24 @@ public final class StorePodMain extends Verb {
   }
 
   private void register(StoreVolume volume, SharedMap shared) throws IOException {
-    Optional<String> ticket =
-        volume.hasData() || onlyJoins ? Optional.empty() : Optional.of(volume.ticket());
+    shared.create();
+    boolean isUsed = volume.hasData() || onlyJoins || isOlderThanRecord(shared);
+    Optional<String> ticket = isUsed ? Optional.empty() : Optional.of(volume.ticket());
     // A store that runs without a record was founded with short names, unless it had a domain.
     String usual = ticket.isPresent() ? ".%s.svc".formatted(shared.namespace()) : "";
     Optional<String> known = volume.domainInData(node);
     String proposed = known.orElse(Objects.requireNonNullElse(domain, usual));
-    shared.create();
     shared.update(entries -> {
       Founding read = new Founding(cluster, entries).withDomain(proposed);
-      return ticket.map(own -> read.claimed(node, own)).orElseGet(() -> read.started(node)).entries();
+      return ticket
+          .map(own -> read.claimed(node, own))
+          .orElseGet(() -> read.started(node))
+          .entries();
     });
     Founding founding = new Founding(cluster, shared.read());
-    if (ticket.isPresent() && !founding.allows(node, ticket.get())) {
+    if (!volume.hasData()
+        && !onlyJoins
+        && !ticket.map(own -> founding.allows(node, own)).orElse(false)) {
       volume.dropTicket();
       out()
           .printf(
@@ -135,5 +146,21 @@ public final class StorePodMain extends Verb {
       err().printf("warning: the members keep their domain '%s', not '%s'%n", chosen, domain);
     }
     volume.setDomain(chosen);
+  }
+
+  /** Whether the pods ran before they had the account with which they keep the record. */
+  private boolean isOlderThanRecord(SharedMap shared) {
+    if (!shared.read().isEmpty()) {
+      return false;
+    }
+    var sets = shared.client().apps().statefulSets().inNamespace(shared.namespace());
+    var accounts = shared.client().serviceAccounts().inNamespace(shared.namespace());
+    return created(sets.withName(name).require())
+        .plus(SKEW_MAX)
+        .isBefore(created(accounts.withName(name + "-replica").require()));
+  }
+
+  private static Instant created(HasMetadata object) {
+    return Instant.parse(object.getMetadata().getCreationTimestamp());
   }
 }

@@ -227,7 +227,8 @@ class SurveyTest extends LedgerFixture {
     PodState pod = pod("b", "", 2, 0);
     Transaction join = ((Verdict.Blocked) bind(pod)).meanwhile().orElseThrow();
     exists(created);
-    Verdict.Blocked refusal = (Verdict.Blocked) verdict(ledgerAfter(join), Charge.on("n", pod), pod);
+    Verdict.Blocked refusal =
+        (Verdict.Blocked) verdict(ledgerAfter(join), Charge.on("n", pod), pod);
     assertThat(refusal.patience()).isZero();
     assertThat(new Waiters(ledgerAfter(refusal.meanwhile().orElseThrow()), "n").needs()).isEmpty();
   }
