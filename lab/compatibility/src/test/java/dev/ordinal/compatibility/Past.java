@@ -3,6 +3,7 @@ package dev.ordinal.compatibility;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.ordinal.client.AccessRule;
+import dev.ordinal.client.AllocationRequest;
 import dev.ordinal.client.Consistency;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -43,6 +45,9 @@ final class Past {
 
   /** In the data folder of releases after the first: the result of {@link #settings}. */
   static final String SETTINGS = "settings.txt";
+
+  /** In the line of a row that has allocations. */
+  static final String HOLDS = ", holds ";
 
   private static final int COMMITS = 60;
   private static final int KEYS = 12;
@@ -138,6 +143,10 @@ final class Past {
     }
   }
 
+  static List<String> currentRows(OrdinalClient client) {
+    return rows(client, client.snapshot().order().value());
+  }
+
   static long orderOf(String row) {
     return Long.parseLong(row.substring(0, row.indexOf(' ')));
   }
@@ -152,7 +161,14 @@ final class Past {
             ? value.size() + " bytes, hash " + Arrays.hashCode(value.toBytes())
             : row.content().toString();
     String key = URLEncoder.encode(new String(row.key().toBytes(), ISO_8859_1), ISO_8859_1);
-    return "%s: %s, since %s".formatted(key, content, row.modifiedAt().value());
+    String held =
+        row.allocations().isEmpty() ? "" : HOLDS + row.demands().stream().map(Past::text).toList();
+    return "%s: %s, since %s%s".formatted(key, content, row.modifiedAt().value(), held);
+  }
+
+  private static String text(AllocationRequest held) {
+    String kind = held.isReserving() ? " reserved" : "";
+    return held.pools().getFirst().text() + " " + new TreeMap<>(held.amounts().toMap()) + kind;
   }
 
   /** Writes the data folder of this build's replicas to {@code arguments[0]}. */
@@ -179,11 +195,16 @@ final class Past {
     try (OutputStream file = Files.newOutputStream(archive);
         ZipOutputStream zip = new ZipOutputStream(file);
         Stream<Path> files = Files.walk(folder)) {
-      for (Path path : files.filter(Files::isRegularFile).sorted().toList()) {
+      for (Path path : files.filter(Past::isData).sorted().toList()) {
         zip.putNextEntry(new ZipEntry(folder.relativize(path).toString()));
         Files.copy(path, zip);
         zip.closeEntry();
       }
     }
+  }
+
+  /** RocksDB's files LOG and LOG.old are text for people. */
+  private static boolean isData(Path path) {
+    return Files.isRegularFile(path) && !String.valueOf(path.getFileName()).startsWith("LOG");
   }
 }

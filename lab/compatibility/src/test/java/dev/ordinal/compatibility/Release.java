@@ -21,6 +21,9 @@ import java.util.zip.ZipInputStream;
 
 /** What was kept of a released version: {@code released/NAME} among the resources. */
 record Release(String name, Path folder) {
+  static final String CRASH = "crash.zip";
+  static final String BACKUP_WITH_POOLS = "pools-backup.zip";
+
   private static final String NODES = "nodes.tgz";
 
   /** Every release that was recorded, the oldest first. */
