@@ -2,7 +2,10 @@ package dev.ordinal.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.client.Content;
+import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.OrderId;
 import dev.ordinal.client.Value;
 import dev.ordinal.common.Backoff;
 import dev.ordinal.common.Internal;
@@ -15,16 +18,16 @@ import org.junit.jupiter.api.Test;
 /** The checks of the Java API see what they should. */
 class ApiChecksIT {
   @Test
-  void anotherComponentSubtypeOrConstantIsNoticed() throws Exception {
-    assertThat(PatternShape.changesSince(Release.named("baeb13f2")))
-        .containsKeys(Rules.class.getName(), Strategy.class.getName())
-        .doesNotContainKey(Key.class.getName());
+  void aShapeHasComponentsSubtypesOrConstants() {
+    assertThat(PatternShape.of(OrderId.class).components()).containsExactly("long value");
+    assertThat(PatternShape.of(Content.class).cases())
+        .containsExactly(Counter.class.getName(), Value.class.getName());
     assertThat(PatternShape.of(IsoEra.class).cases()).containsExactly("BCE", "CE");
   }
 
   @Test
   void theApiIncludesWhatDocumentedSignaturesExpose() throws Exception {
-    assertThat(ExposedTypes.of(Release.named("460413be")))
+    assertThat(ExposedTypes.of(Release.last()))
         .contains("dev.ordinal.kit.Policy", "dev.ordinal.client.AccessRule$Grant")
         .contains("dev.ordinal.manager.catalog.Catalog", "dev.ordinal.manager.model.Service")
         .doesNotContain("dev.ordinal.client.StoreClient", "dev.ordinal.server.ServerMain");

@@ -30,19 +30,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Java programs that were compiled with a release run with this build. */
+/** Java programs that were compiled with the last release run with this build. */
 class ApiIT {
   @TempDir private Path folder;
 
-  @ParameterizedTest
-  @MethodSource("dev.ordinal.compatibility.Release#all")
-  void compiledProgramsFindEveryClassAndMethod(Release release) throws Exception {
+  @Test
+  void compiledProgramsFindEveryClassAndMethod() throws Exception {
+    Release release = Release.last();
     Set<String> api = ExposedTypes.of(release);
-    List<String> withdrawn = release.withdrawn();
-    withdrawn.forEach(api::remove);
-    BehaviorFilter gone = member -> withdrawn.contains(member.getLongName());
     JarArchiveComparatorOptions how = new JarArchiveComparatorOptions();
-    how.getFilters().getExcludes().add(gone);
     ClassFilter notPromised = type -> !api.contains(type.getName());
     how.getFilters().getExcludes().add(notPromised);
     String internal = "@" + Internal.class.getName();
@@ -66,14 +62,9 @@ class ApiIT {
         .isEmpty();
   }
 
-  static List<Release> releasesThatPromisePatterns() {
-    return Release.since("2788363f");
-  }
-
-  @ParameterizedTest
-  @MethodSource("releasesThatPromisePatterns")
-  void recordPatternsAndSwitchesStillCompile(Release release) throws Exception {
-    assertThat(PatternShape.changesSince(release))
+  @Test
+  void recordPatternsAndSwitchesStillCompile() throws Exception {
+    assertThat(PatternShape.changesSince(Release.last()))
         .as("promised types have other components or cases: add a new type or method instead")
         .isEmpty();
   }
@@ -81,7 +72,7 @@ class ApiIT {
   @Test
   void noTypeJoinsOrLeavesTheApiByAccident() throws Exception {
     Path additions = Path.of("src/test/resources/new-api.txt").toAbsolutePath();
-    Set<String> promised = new TreeSet<>(ExposedTypes.of(Release.all().getLast()));
+    Set<String> promised = new TreeSet<>(ExposedTypes.of(Release.last()));
     Files.readAllLines(additions).stream()
         .filter(line -> !line.isBlank() && !line.startsWith("#"))
         .filter(Scope.CURRENT::hasType)

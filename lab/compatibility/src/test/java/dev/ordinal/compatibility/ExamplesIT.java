@@ -1,5 +1,6 @@
 package dev.ordinal.compatibility;
 
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.cli.OrdinalMain;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,10 +37,22 @@ class ExamplesIT {
   @TempDir private Path folder;
 
   static List<Page> pages() throws IOException {
-    return Page.all().stream()
-        .filter(page -> !page.path().startsWith(TutorialsIT.TUTORIALS))
-        .filter(page -> page.blocks().stream().anyMatch(ExamplesIT::canRun))
+    return Page.all().stream().filter(page -> !examples(page).isEmpty()).toList();
+  }
+
+  /** The last release's pages whose examples have changed since. Those must still work. */
+  static List<Named<Page>> releasedPages() throws IOException {
+    Set<List<Page.Block>> present = pages().stream().map(ExamplesIT::examples).collect(toSet());
+    return Release.last().manual().stream()
+        .filter(page -> !examples(page).isEmpty() && !present.contains(examples(page)))
+        .map(page -> Named.of(page + " of the last release", page))
         .toList();
+  }
+
+  private static List<Page.Block> examples(Page page) {
+    return page.path().startsWith(TutorialsIT.TUTORIALS)
+        ? List.of()
+        : page.blocks().stream().filter(ExamplesIT::canRun).toList();
   }
 
   private static boolean canRun(Page.Block block) {
@@ -63,7 +77,7 @@ class ExamplesIT {
   }
 
   @ParameterizedTest
-  @MethodSource("pages")
+  @MethodSource({"pages", "releasedPages"})
   void examplesWork(Page page) throws Exception {
     List<String> statements = new ArrayList<>();
     try (EmbeddedStore store = EmbeddedStore.start(folder.resolve("store"), 1)) {

@@ -16,7 +16,7 @@ class ProtocolTest {
     facts.put("field ordinal.scheduler.v1.Job 1", "string renamed");
     facts.remove("field ordinal.scheduler.v1.Job 2");
 
-    assertThat(Release.named("d8edac7b").surface().brokenBy(new Surface(facts)))
+    assertThat(Release.last().surface().brokenBy(new Surface(facts)))
         .filteredOn(each -> each.contains(" ordinal.scheduler.v1."))
         .containsExactly(
             "field ordinal.scheduler.v1.Job 1 was: string id; it is: string renamed",

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Python programs that were written for a release run with this package. */
+/** Python programs that were written for the last release run with this package. */
 class PythonApiIT {
   private static final String SAMPLE =
       """
@@ -38,13 +38,12 @@ class PythonApiIT {
   void whatWasReleasedIsStillThere() throws Exception {
     Surface present = apiOf(Python.PACKAGE.resolve("src"));
 
-    for (Release release : Release.since("d8edac7b")) {
+    Release release = Release.last();
       Surface released = Surface.parse(Files.readAllLines(release.folder().resolve("python.txt")));
       assertThat(released.facts()).containsKeys("ordinal.store.Client", "ordinal.scheduler.run");
       assertThat(released.brokenBy(present))
           .as("what Python programs for %s rely on; see docs/upgrading.md", release)
           .isEmpty();
-    }
   }
 
   @ParameterizedTest

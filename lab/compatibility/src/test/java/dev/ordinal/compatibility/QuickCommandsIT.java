@@ -116,13 +116,13 @@ class QuickCommandsIT {
   }
 
   private static String released(Class<?> main) throws IOException {
-    return PlainJvm.launcher(Release.named("d8edac7b").classPath(), main).words().stream()
+    return PlainJvm.launcher(Release.last().classPath(), main).words().stream()
         .map(ProfileFolder::quoted)
         .collect(Collectors.joining(" "));
   }
 
   @Test
-  void theCommandOf060WorksWithThisManager() throws Exception {
+  void theReleasedCommandWorksWithThisManager() throws Exception {
     assertThat(
             server.run(
                 ". member/env; " + released(BatchMain.class) + " submit old --image none -- true"))
@@ -130,7 +130,7 @@ class QuickCommandsIT {
   }
 
   @Test
-  void thisCommandWorksWithAManagerOf060() throws Exception {
+  void thisCommandWorksWithAReleasedManager() throws Exception {
     String address = "127.0.0.1:" + Ports.free(1).getFirst();
     Path log = folder.resolve("manager.log");
     String certificate = new NodeFolder(folder.resolve("node")).certificate().toString();

@@ -1,5 +1,7 @@
 package dev.ordinal.compatibility;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.ordinal.local.Launcher;
 import dev.ordinal.server.ServerMain;
 import dev.ordinal.testbed.PlainJvm;
@@ -17,9 +19,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
 
-/** What was kept of a released version: {@code released/NAME} among the resources. */
+/** What is kept of a release: {@code released/NAME} among the resources. Each has its data, and the
+ * last one also has its programs, their APIs and its manual.
+ */
 record Release(String name, Path folder) {
   static final String CRASH = "crash.zip";
   static final String BACKUP_WITH_POOLS = "pools-backup.zip";
@@ -63,10 +68,16 @@ record Release(String name, Path folder) {
     return Surface.parse(Files.readAllLines(folder.resolve("surface.txt")));
   }
 
-  /** Types, constructors and methods of its API that a later release has removed. */
-  List<String> withdrawn() throws IOException {
-    Path file = folder.resolve("withdrawn.txt");
-    return Files.exists(file) ? Files.readAllLines(file) : List.of();
+  /** The pages of its manual, under the paths that they had in the project. */
+  List<Page> manual() throws IOException {
+    List<Page> pages = new ArrayList<>();
+    try (ZipFile zip = new ZipFile(folder.resolve("manual.zip").toFile())) {
+      for (ZipEntry page : zip.stream().filter(each -> each.getName().endsWith(".md")).toList()) {
+        String text = new String(zip.getInputStream(page).readAllBytes(), UTF_8);
+        pages.add(new Page(Page.PROJECT.resolve(page.getName()), text));
+      }
+    }
+    return pages;
   }
 
   /** The jars of its own classes. */
@@ -106,6 +117,20 @@ record Release(String name, Path folder) {
     unpack("data.zip", target);
   }
 
+  /** What {@link PastCrash} recorded of a killed replica. */
+  void unpackCrash(Path target) throws IOException {
+    unpack(CRASH, target);
+  }
+
+  /** Releases before 0.7.0 had no pools. */
+  boolean hasPools() {
+    return Files.exists(folder.resolve(BACKUP_WITH_POOLS));
+  }
+
+  void unpackBackupWithPools(Path target) throws IOException {
+    unpack(BACKUP_WITH_POOLS, target);
+  }
+
   /** Releases before 0.3.0 made no backups. */
   boolean hasBackup() {
     return Files.exists(folder.resolve("backup.zip"));
@@ -124,27 +149,6 @@ record Release(String name, Path folder) {
   /** Unpacks what {@link PastNodes} recorded, with the permissions of its keys. */
   void unpackNodes(Path target) throws IOException, InterruptedException {
     Program.run(0, Program.of(target, "tar", "-xzf", folder.resolve(NODES).toString()));
-  }
-
-  /** Installs a release since 0.6.0 in a new folder, with the JVM and libraries of another. */
-  Path install(Path home, Path current) throws IOException, InterruptedException {
-    String script =
-        """
-        tar -xzf "$0/launcher.tgz"
-        ln -s "$1/runtime" "$1/native" .
-        ln -s "$0"/programs/*.jar lib
-        find "$1/lib" -name '*.jar' ! -name 'ordinal-*' -exec ln -s -t lib {} +
-        """;
-    Program.run(
-        0,
-        Program.of(
-            Files.createDirectory(home),
-            "sh",
-            "-ec",
-            script,
-            folder.toString(),
-            current.toString()));
-    return home;
   }
 
   private void unpack(String archive, Path target) throws IOException {

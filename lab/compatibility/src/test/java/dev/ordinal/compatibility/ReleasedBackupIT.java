@@ -26,7 +26,21 @@ class ReleasedBackupIT {
 
   @Test
   void theBaseAndTheEndOfTheJournalRestoreToTheRecordedRows() throws Exception {
-    assertRestores(Release.last());
+    Release.last().unpackBackup(folder);
+    assertRestores();
+  }
+
+  static List<Release> releasesWithPools() {
+    return Release.all().stream().filter(Release::hasPools).toList();
+  }
+
+  @Tag("upgrade")
+  @ParameterizedTest
+  @MethodSource("releasesWithPools")
+  void poolsAndAllocationsRestoreToo(Release release) throws Exception {
+    release.unpackBackupWithPools(folder);
+    assertThat(Files.readString(folder.resolve(Past.ROWS))).contains(Past.HOLDS);
+    assertRestores();
   }
 
   @Tag("upgrade")
@@ -34,11 +48,11 @@ class ReleasedBackupIT {
   @ParameterizedTest
   @MethodSource("olderReleases")
   void theBackupOfAnOlderReleaseRestoresToo(Release release) throws Exception {
-    assertRestores(release);
+    release.unpackBackup(folder);
+    assertRestores();
   }
 
-  private void assertRestores(Release release) throws Exception {
-    release.unpackBackup(folder);
+  private void assertRestores() throws Exception {
     Map<Long, List<String>> moments =
         Files.readAllLines(folder.resolve(Past.ROWS)).stream()
             .collect(

@@ -12,8 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs {@link RollingUpgrade} on the data of each release. That data fixes the ports of its
- * replicas. So the upgrade runs in a network namespace of its own, where the system allows one.
+ * Runs {@link RecordedStore} on the data of each release. That data fixes the ports of its
+ * replicas. So the check runs in a network namespace of its own, where the system allows one.
  */
 class ReleasedDataIT {
   private static final String IN_OWN_NETWORK =
@@ -26,8 +26,17 @@ class ReleasedDataIT {
   @TempDir private Path folder;
 
   @Test
-  void aRollingUpgradeKeepsEveryRowAtEveryOrderIdAndItsBackupRestores() throws Exception {
-    upgrade(Release.last());
+  void aStoreKeepsEveryRowAtEveryOrderIdAndItsBackupRestores() throws Exception {
+    Release.last().unpackData(folder);
+    check(Release.last());
+  }
+
+  @Tag("upgrade")
+  @ParameterizedTest
+  @MethodSource("dev.ordinal.compatibility.Release#all")
+  void theLogOfAKilledReplicaIsReplayedWithItsOwnVerdicts(Release release) throws Exception {
+    release.unpackCrash(folder);
+    check(release);
   }
 
   @Tag("upgrade")
@@ -35,15 +44,16 @@ class ReleasedDataIT {
   @ParameterizedTest
   @MethodSource("dev.ordinal.compatibility.Release#older")
   void theDataOfAnOlderReleaseIsKeptToo(Release release) throws Exception {
-    upgrade(release);
+    release.unpackData(folder);
+    check(release);
   }
 
-  private void upgrade(Release release) throws Exception {
-    // The first call trains the caches, which should not happen in the middle of the upgrade.
+  private void check(Release release) throws Exception {
+    // The first call trains the caches, which should not happen in the middle of the check.
     Launcher _ = Scope.CURRENT.replicas();
-    Launcher upgrade = Scope.CURRENT.test(RollingUpgrade.class);
+    Launcher check = Scope.CURRENT.test(RecordedStore.class);
     List<String> command = new ArrayList<>(List.of("sh", "-c", IN_OWN_NETWORK, "sh"));
-    command.addAll(upgrade.command(List.of(release.name(), folder.toString())));
+    command.addAll(check.command(List.of(folder.toString(), release.name())));
     Program.run(0, new ProcessBuilder(command).redirectErrorStream(true));
   }
 }

@@ -12,7 +12,10 @@ import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobOptions;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.Schedule;
+import dev.ordinal.cli.OrdinalMain;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.manager.catalog.OutcomeRetention;
+import dev.ordinal.manager.model.TaskLimits;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.manager.Manager;
@@ -47,19 +50,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The jobs, dependencies and schedules that release 0.5.0 has stored go on under this build. */
+/**
+ * The jobs and the schedule that release 0.5.0 has stored go on under this build. The array {@code
+ * check} follows each task of {@code map}, and {@code sum} follows it. {@code orphan} follows a
+ * cancelled job. The schedule fires on odd days, and on Mondays.
+ */
 @Tag("upgrade")
 class ReleasedJobsIT {
-  private static final String JOBS =
-      """
-      {"name": "map", "image": "any", "cpu": 1, "memory": 8, "array": true, "count": 101}
-      {"name": "check", "image": "any", "cpu": 1, "memory": 8, "array": true, "count": 101,
-       "afterEach": ["map"]}
-      {"name": "sum", "image": "any", "after": ["check"], "timeLimit": "1h"}
-      {"name": "dropped", "image": "any"}
-      {"name": "orphan", "image": "any", "after": ["dropped"]}
-      """;
-
   @TempDir private Path folder;
 
   @Test
@@ -76,14 +73,9 @@ class ReleasedJobsIT {
               Map.of(),
               10,
               Duration.ofDays(1));
-      try (Manager manager = Manager.start(settings);
-          Http http = new Http()) {
-        new ManagerClient(http.client(), urls(manager), Optional.empty())
-            .call("CreateCluster", Map.of());
-      }
-      released(store, "submit-file", Files.writeString(folder.resolve("jobs"), JOBS).toString());
-      released(store, "cancel", "dropped");
-      released(store, "schedule", "odd", "--image=any", "--cron=0 9 */2 * 1", "--missed=all");
+      String rows = Release.named("2788363f").folder().resolve("jobs.jsonl").toString();
+      String addresses = "--addresses=" + store.addresses().getFirst();
+      assertThat(OrdinalMain.commandLine().execute("import", rows, addresses)).isZero();
       Jobs jobs = new Jobs(new DirectStore(client), InstantSource.system());
       Moment past = new Moment(Instant.parse("2025-01-01T09:00:00Z").toEpochMilli());
       var _ =
@@ -93,7 +85,7 @@ class ReleasedJobsIT {
                     Schedule.SHELF,
                     "odd",
                     draft.on(Schedule.SHELF, "odd").orElseThrow().withNext(past));
-                return true;
+                return new OutcomeRetention(TaskLimits.SECONDS_MAX).writeTo(draft);
               });
       try (Manager manager = Manager.start(settings);
           SimulatedFleet fleet =
@@ -114,56 +106,5 @@ class ReleasedJobsIT {
 
   private static List<URI> urls(Manager manager) {
     return List.of(URI.create("http://127.0.0.1:" + manager.port()));
-  }
-
-  private static void released(LocalCluster store, String... words) throws Exception {
-    Launcher batch = PlainJvm.launcher(Release.named("2788363f").classPath(), BatchMain.class);
-    List<String> command = new ArrayList<>(batch.command(List.of(words)));
-    command.add("--addresses=" + store.addresses().getFirst());
-    Program.run(0, new ProcessBuilder(command).redirectErrorStream(true));
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "baeb13f2, Job",
-    "2788363f, Job",
-    "2788363f, Schedule",
-    "d8edac7b, Job",
-    "d8edac7b, Schedule",
-    "e34bc3db, Job",
-    "e34bc3db, Schedule",
-    "fada8c13, Job",
-    "fada8c13, Schedule",
-    "21a4c7b8, Job",
-    "21a4c7b8, Schedule"
-  })
-  void aTeamsLimitsSurviveWhenAReleaseWritesTheRowAgain(String release, String kind)
-      throws Exception {
-    JobRequest request =
-        JobRequest.builder("default", "ml")
-            .share("ml")
-            .options(
-                JobOptions.NONE.withConfinement(new Confinement("ml", DefaultSize.USUAL, false)))
-            .build();
-    Schedule.Timing daily =
-        new Schedule.Timing("0 0 * * *", "UTC", Schedule.Missed.ALL, Schedule.Overlap.SKIP);
-    Object row =
-        kind.equals("Job")
-            ? Job.submitted("a", request, new Moment(0), 0)
-            : Schedule.created("a", daily, request, new Moment(0));
-    try (URLClassLoader old = Release.named(release).classLoader()) {
-      Class<?> times = old.loadClass(Times.class.getName());
-      Object mapper = times.getMethod("mapper").invoke(times.getField("MILLIS").get(null));
-      Object read =
-          mapper
-              .getClass()
-              .getMethod("readValue", String.class, Class.class)
-              .invoke(mapper, Documents.write(row).text(), old.loadClass(row.getClass().getName()));
-      Object written =
-          mapper.getClass().getMethod("writeValueAsString", Object.class).invoke(mapper, read);
-      Object back = Times.MILLIS.mapper().readValue(written.toString(), row.getClass());
-      assertThat(back instanceof Job job ? job.request() : ((Schedule) back).job())
-          .isEqualTo(request);
-    }
   }
 }

@@ -2,6 +2,7 @@ package dev.ordinal.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
@@ -10,7 +11,7 @@ import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.journal.backup.Beginnings;
 import dev.ordinal.local.Digests;
-import dev.ordinal.local.Launcher;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.proto.backup.v1.ChangeBatch;
 import dev.ordinal.proto.backup.v1.StateDigest;
@@ -29,15 +30,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Upgrades the recorded store of a release, one replica after the other, and checks its data. */
-final class RollingUpgrade {
+/** Starts this build on a store that a release has stopped or killed, and checks its data. */
+final class RecordedStore {
   private final Path folder;
 
-  private RollingUpgrade(Path folder) {
+  private RecordedStore(Path folder) {
     this.folder = folder;
   }
 
-  /** Takes the name of a release and an empty folder. The exit code is 0 if all checks pass. */
+  /** Takes the unpacked store, and its release's name. The exit code is 0 if all checks pass. */
   public static void main(String[] arguments) throws Exception {
     // Threads of a failed check must not keep this JVM alive.
     Thread.currentThread()
@@ -46,19 +47,45 @@ final class RollingUpgrade {
           System.exit(1);
         });
     TestDefaults.apply();
-    new RollingUpgrade(Path.of(arguments[1])).check(Release.named(arguments[0]));
+    RecordedStore store = new RecordedStore(Path.of(arguments[0]));
+    if (Files.exists(store.folder.resolve(PastCrash.DIGEST))) {
+      store.checkReplay();
+    } else {
+      store.check(Release.named(arguments[1]));
+    }
     System.exit(0);
   }
 
-  private void check(Release release) throws Exception {
-    release.unpackData(folder);
+  /** The digest covers the effects of every commit, so it differs if any verdict does. */
+  private void checkReplay() throws Exception {
     List<String> written = Files.readAllLines(folder.resolve(Past.ROWS));
     long last = Past.orderOf(written.getLast());
-    try (LocalCluster cluster = Past.open(release.launcher(), folder);
+    try (LocalCluster store = PastCrash.open(Scope.CURRENT.replicas(), folder);
+        OrdinalClient client = Store.connect(store.addresses())) {
+      assertThat(Past.rows(client, last)).isEqualTo(written);
+      assertThat(PastCrash.digest(client, last))
+          .isEqualTo(Files.readString(folder.resolve(PastCrash.DIGEST)));
+      commit(client);
+    }
+  }
+
+  private static void commit(OrdinalClient client) {
+    client.commit(Transaction.blind().put(Key.of("new"), Value.of("row")).build()).orThrow();
+  }
+
+  private void check(Release release) throws Exception {
+    List<String> written = Files.readAllLines(folder.resolve(Past.ROWS));
+    long last = Past.orderOf(written.getLast());
+    try (LocalCluster cluster = Past.open(Scope.CURRENT.replicas(), folder);
         OrdinalClient client = Store.connect(cluster.addresses())) {
-      for (int node = 1; node <= cluster.replicas().size(); node++) {
-        restart(cluster, client, node, Scope.CURRENT.replicas());
-      }
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .ignoreExceptions()
+          .until(() ->
+              cluster.addresses().stream()
+                  .map(address -> client.health(address).orElseThrow().featureLevel())
+                  .allMatch(FeatureLevel.NEWEST.version()::equals));
+      commit(client);
       List<String> found = new ArrayList<>();
       for (long order = 1; order <= last; order++) {
         found.addAll(Past.rows(client, order));
@@ -115,14 +142,5 @@ final class RollingUpgrade {
     var _ =
         saved.restore(
             new RestorePlan(made.id(), made.members(), folders, null, saved.end(), saved.end()));
-  }
-
-  /** One replica goes on under another version, and the store takes a commit. */
-  private static void restart(
-      LocalCluster cluster, OrdinalClient client, int node, Launcher version)
-      throws InterruptedException {
-    cluster.restart(node, version);
-    cluster.awaitLeader();
-    client.commit(Transaction.blind().put(Key.of("new"), Value.of("by " + node)).build()).orThrow();
   }
 }
