@@ -36,7 +36,7 @@ log_in() {
 sync_store() {
   local pod
   { echo 127.0.0.1 localhost; for pod in 0 1 2; do echo "127.0.0.1$pod ordinal-$pod.ordinal-peers$1"; done; } >hosts
-  mount --bind hosts /etc/hosts
+  [[ hosts -ef /etc/hosts ]] || mount --bind hosts /etc/hosts
   [[ -d certs ]] || quietly "$ordinal" cert "$(printf "ordinal-%d.ordinal-peers$1," 0 1 2)ordinal" --client admin
   mv certs/ordinal-0.*.pem certs/replica.pem 2>/dev/null || true
   sync_chart ordinal "tls.enabled=true,tls.certificate=replica.pem,tls.key=,tls.authority=,administrator=admin,options=--memory 512m,$2"

@@ -25,6 +25,7 @@ const (
 	Lease_KeepAlive_FullMethodName  = "/ordinal.store.v1.Lease/KeepAlive"
 	Lease_TimeToLive_FullMethodName = "/ordinal.store.v1.Lease/TimeToLive"
 	Lease_List_FullMethodName       = "/ordinal.store.v1.Lease/List"
+	Lease_Trace_FullMethodName      = "/ordinal.store.v1.Lease/Trace"
 )
 
 // LeaseClient is the client API for Lease service.
@@ -42,6 +43,8 @@ type LeaseClient interface {
 	TimeToLive(ctx context.Context, in *LeaseTimeToLiveRequest, opts ...grpc.CallOption) (*LeaseTimeToLiveReply, error)
 	// Lists the IDs of all leases.
 	List(ctx context.Context, in *LeaseListRequest, opts ...grpc.CallOption) (*LeaseListReply, error)
+	// Returns how keys depended on leases at a retained order ID: their remaining time, and the claims on counters.
+	Trace(ctx context.Context, in *LeaseTraceRequest, opts ...grpc.CallOption) (*LeaseTraceReply, error)
 }
 
 type leaseClient struct {
@@ -124,6 +127,16 @@ func (c *leaseClient) List(ctx context.Context, in *LeaseListRequest, opts ...gr
 	return out, nil
 }
 
+func (c *leaseClient) Trace(ctx context.Context, in *LeaseTraceRequest, opts ...grpc.CallOption) (*LeaseTraceReply, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(LeaseTraceReply)
+	err := c.cc.Invoke(ctx, Lease_Trace_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 // LeaseServer is the server API for Lease service.
 // All implementations must embed UnimplementedLeaseServer
 // for forward compatibility
@@ -139,6 +152,8 @@ type LeaseServer interface {
 	TimeToLive(context.Context, *LeaseTimeToLiveRequest) (*LeaseTimeToLiveReply, error)
 	// Lists the IDs of all leases.
 	List(context.Context, *LeaseListRequest) (*LeaseListReply, error)
+	// Returns how keys depended on leases at a retained order ID: their remaining time, and the claims on counters.
+	Trace(context.Context, *LeaseTraceRequest) (*LeaseTraceReply, error)
 	mustEmbedUnimplementedLeaseServer()
 }
 
@@ -160,6 +175,9 @@ func (UnimplementedLeaseServer) TimeToLive(context.Context, *LeaseTimeToLiveRequ
 }
 func (UnimplementedLeaseServer) List(context.Context, *LeaseListRequest) (*LeaseListReply, error) {
 	return nil, status.Errorf(codes.Unimplemented, "method List not implemented")
+}
+func (UnimplementedLeaseServer) Trace(context.Context, *LeaseTraceRequest) (*LeaseTraceReply, error) {
+	return nil, status.Errorf(codes.Unimplemented, "method Trace not implemented")
 }
 func (UnimplementedLeaseServer) mustEmbedUnimplementedLeaseServer() {}
 
@@ -272,6 +290,24 @@ func _Lease_List_Handler(srv interface{}, ctx context.Context, dec func(interfac
 	return interceptor(ctx, in, info, handler)
 }
 
+func _Lease_Trace_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(LeaseTraceRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(LeaseServer).Trace(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Lease_Trace_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(LeaseServer).Trace(ctx, req.(*LeaseTraceRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 // Lease_ServiceDesc is the grpc.ServiceDesc for Lease service.
 // It's only intended for direct use with grpc.RegisterService,
 // and not to be introspected or modified (even as a copy)
@@ -294,6 +330,10 @@ var Lease_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "List",
 			Handler:    _Lease_List_Handler,
+		},
+		{
+			MethodName: "Trace",
+			Handler:    _Lease_Trace_Handler,
 		},
 	},
 	Streams: []grpc.StreamDesc{

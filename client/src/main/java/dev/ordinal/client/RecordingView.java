@@ -105,10 +105,12 @@ final class RecordingView implements TransactionView {
     Consumer<Row> check =
         recordRead(() -> written.requireUnwritten(range), () -> ranges.add(range));
     // A stream may skip a peek, for example to count its rows.
-    return source.scan(range).filter(row -> {
-      check.accept(row);
-      return true;
-    });
+    return source
+        .scan(range)
+        .filter(row -> {
+          check.accept(row);
+          return true;
+        });
   }
 
   @Override

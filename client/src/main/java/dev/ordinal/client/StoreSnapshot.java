@@ -142,7 +142,9 @@ final class StoreSnapshot implements Snapshot, ViewReads.Source {
 
   CompletableFuture<Pin> pinAsync() {
     CompletableFuture<Pin> present = pin.get();
-    return present == null ? read(request(List.of(PROBE))).thenCompose(rows -> pinAsync()) : present;
+    return present == null
+        ? read(request(List.of(PROBE))).thenCompose(rows -> pinAsync())
+        : present;
   }
 
   @Override

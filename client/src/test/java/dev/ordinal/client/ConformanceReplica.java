@@ -1,24 +1,21 @@
 package dev.ordinal.client;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import dev.ordinal.proto.store.v1.CommitFrame;
 import dev.ordinal.proto.store.v1.CommitReplyFrame;
 import dev.ordinal.proto.store.v1.OpenSessionReply;
 import dev.ordinal.proto.store.v1.OpenSessionRequest;
+import dev.ordinal.proto.store.v1.ReadReply;
+import dev.ordinal.proto.store.v1.ReadRequest;
 import dev.ordinal.proto.store.v1.StatusReply;
 import dev.ordinal.proto.store.v1.StatusRequest;
 import dev.ordinal.proto.store.v1.StoreGrpc;
 import dev.ordinal.proto.store.v1.SubscribeReply;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
 import dev.ordinal.proto.store.v1.TaggedTransaction;
-import com.google.protobuf.ByteString;
-import dev.ordinal.proto.store.v1.ReadReply;
-import dev.ordinal.proto.store.v1.ReadRequest;
 import dev.ordinal.proto.store.v1.Transaction;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.function.Predicate;
 import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
@@ -27,6 +24,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,6 +33,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 
 /** Answers commits or subscriptions with the replies of a case in client/conformance. */
 final class ConformanceReplica extends StoreGrpc.StoreImplBase implements AutoCloseable {

@@ -95,7 +95,10 @@ class ConformanceTest {
   }
 
   private static OrdinalClient connect(ConformanceReplica replica) {
-    return OrdinalClient.builder(List.of(replica.address())).commitTimeout(PATIENCE).readTimeout(PATIENCE).build();
+    return OrdinalClient.builder(List.of(replica.address()))
+        .commitTimeout(PATIENCE)
+        .readTimeout(PATIENCE)
+        .build();
   }
 
   private static String verdictOf(Outcome outcome) {

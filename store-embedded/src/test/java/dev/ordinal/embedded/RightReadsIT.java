@@ -163,7 +163,9 @@ class RightReadsIT {
   void withoutAStoreThereIsNoView() {
     try (EmbeddedStore stopped = EmbeddedStore.start();
         OrdinalClient lonely =
-            OrdinalClient.builder(stopped.addresses()).readTimeout(Duration.ofMillis(200)).build()) {
+            OrdinalClient.builder(stopped.addresses())
+                .readTimeout(Duration.ofMillis(200))
+                .build()) {
       stopped.stopReplica(1);
       Mirror mirror = lonely.mirror(PREFIXES);
       for (int call = 0; call < 2; call++) {

@@ -213,7 +213,7 @@ final class NetworkVerb extends ShowOrChangeVerb {
     Table table = new Table("instance", "address", "subnet");
     for (Member each : result.instances()) {
       table.row(
-          Phrases.shortId(each.instance()),
+          IdCell.of(each.instance()),
           Objects.toString(each.address(), "-"),
           Objects.toString(each.subnet(), "-"));
     }

@@ -9,8 +9,6 @@ import dev.ordinal.client.OrderId;
 import dev.ordinal.client.Value;
 import dev.ordinal.common.Backoff;
 import dev.ordinal.common.Internal;
-import dev.ordinal.scheduler.chain.Rules;
-import dev.ordinal.scheduler.chain.Strategy;
 import java.time.chrono.IsoEra;
 import java.util.List;
 import org.junit.jupiter.api.Test;

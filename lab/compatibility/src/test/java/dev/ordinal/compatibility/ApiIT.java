@@ -10,7 +10,6 @@ import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.config.Options;
 import japicmp.filter.AnnotationBehaviorFilter;
 import japicmp.filter.AnnotationFieldFilter;
-import japicmp.filter.BehaviorFilter;
 import japicmp.filter.ClassFilter;
 import japicmp.model.JApiClass;
 import japicmp.output.OutputFilter;
@@ -27,8 +26,6 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Java programs that were compiled with the last release run with this build. */
 class ApiIT {

@@ -52,7 +52,7 @@ class CommandTreeTest {
           """
           ordinal (up|completion|build|run|server|format|cert|administrator|unsafe-recover|console
             |manager|agent|scheduler|chaos|sim (explore|system)|experiment( packing)?
-            |cloud (up|load|together)|blox serve|webhook(-pod)?
+            |cloud (up|load|together)|blox serve|webhook(-pod)?|store-pod
             |cluster (exec|pause|resume|stop-unknown|secret (put|delete|create-key|rekey))
             |batch (run|submit|submit-file|retry|cancel|cancel-all|clean|schedule|unschedule)
             |node (init|join|leave|remove|run|start|stop|prepare-stop|address|reconnect|recover

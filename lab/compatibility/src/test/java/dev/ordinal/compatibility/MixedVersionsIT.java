@@ -1,7 +1,6 @@
 package dev.ordinal.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.chaos.campaign.ChaosRun;
@@ -12,14 +11,10 @@ import dev.ordinal.chaos.fault.Fault;
 import dev.ordinal.chaos.fault.FaultScene;
 import dev.ordinal.chaos.fault.Harm;
 import dev.ordinal.chaos.history.PoolJudge;
-import dev.ordinal.client.AccessRule;
-import dev.ordinal.client.ConditionalTransaction;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.client.Outcome;
-import dev.ordinal.client.Step;
 import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
@@ -41,8 +36,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Programs of the last release and of this build serve together. */
 @Tag("upgrade")
@@ -132,8 +125,8 @@ class MixedVersionsIT {
   }
 
   /** {@code leader} takes a commit with a time to live, and all replicas reach the same digest. */
-  private static void assertThatAllAgreeUnder(int leader, LocalCluster cluster, OrdinalClient client)
-      throws InterruptedException {
+  private static void assertThatAllAgreeUnder(
+      int leader, LocalCluster cluster, OrdinalClient client) throws InterruptedException {
     await()
         .atMost(PATIENCE)
         .ignoreExceptions()

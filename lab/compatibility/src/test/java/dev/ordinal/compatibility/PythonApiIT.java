@@ -39,11 +39,11 @@ class PythonApiIT {
     Surface present = apiOf(Python.PACKAGE.resolve("src"));
 
     Release release = Release.last();
-      Surface released = Surface.parse(Files.readAllLines(release.folder().resolve("python.txt")));
-      assertThat(released.facts()).containsKeys("ordinal.store.Client", "ordinal.scheduler.run");
-      assertThat(released.brokenBy(present))
-          .as("what Python programs for %s rely on; see docs/upgrading.md", release)
-          .isEmpty();
+    Surface released = Surface.parse(Files.readAllLines(release.folder().resolve("python.txt")));
+    assertThat(released.facts()).containsKeys("ordinal.store.Client", "ordinal.scheduler.run");
+    assertThat(released.brokenBy(present))
+        .as("what Python programs for %s rely on; see docs/upgrading.md", release)
+        .isEmpty();
   }
 
   @ParameterizedTest

@@ -22,7 +22,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
 
-/** What is kept of a release: {@code released/NAME} among the resources. Each has its data, and the
+/**
+ * What is kept of a release: {@code released/NAME} among the resources. Each has its data, and the
  * last one also has its programs, their APIs and its manual.
  */
 record Release(String name, Path folder) {

@@ -59,8 +59,7 @@ public record LateCharges(ClusterStore store, String cluster) {
       if (due.isEmpty() || refusal.isPresent()) {
         return refusal;
       }
-      Transaction.Builder transaction =
-          seen.transaction().policy(Policy.incremental());
+      Transaction.Builder transaction = seen.transaction().policy(Policy.incremental());
       due.forEach(task -> transaction.group(group(seen, task, isLimited)));
       if (store.isDone(Attribution.commitAsIs(store.client(), transaction.build()))) {
         return Optional.empty();

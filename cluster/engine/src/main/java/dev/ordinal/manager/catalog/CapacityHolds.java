@@ -13,8 +13,7 @@ record CapacityHolds(ClusterStore store, OrdinalClient client) {
   boolean hold(
       Catalog seen, ReservationOwner who, SortedMap<String, Amount> wanted, Duration time) {
     CapacityHold held = CapacityHold.of(seen, who.cluster(), who.group());
-    Transaction.Builder transaction =
-        seen.transaction().read(who.shelf().key(who.record()));
+    Transaction.Builder transaction = seen.transaction().read(who.shelf().key(who.record()));
     if (!held.isEmpty()) {
       return store.isDone(
           client.commit(transaction.group(held.become(wanted, held.lease())).build()));
@@ -35,8 +34,7 @@ record CapacityHolds(ClusterStore store, OrdinalClient client) {
   void giveBack(Catalog seen, String cluster, String group) {
     CapacityHold held = CapacityHold.of(seen, cluster, group);
     if (!held.isEmpty()) {
-      boolean _ =
-          store.isDone(client.commit(seen.transaction().group(held.end()).build()));
+      boolean _ = store.isDone(client.commit(seen.transaction().group(held.end()).build()));
     }
   }
 }

@@ -192,7 +192,9 @@ public final class SharedCommits {
   private CompletableFuture<Void> send(List<Request> requests) {
     Request oldest =
         Collections.min(requests, Comparator.comparingLong(each -> each.view.order().value()));
-    Transaction.Builder transaction = Transaction.reading(oldest.view.history(), oldest.view.order()).policy(Policy.incremental());
+    Transaction.Builder transaction =
+        Transaction.reading(oldest.view.history(), oldest.view.order())
+            .policy(Policy.incremental());
     oldest.origin.labels.forEach(transaction::label);
     requests.forEach(each -> transaction.group(each.group));
     return store

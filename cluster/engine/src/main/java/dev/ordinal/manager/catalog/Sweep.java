@@ -68,8 +68,7 @@ record Sweep(
             .limit(FORGOTTEN_MAX)
             .toList();
     if (!idle.isEmpty()) {
-      Transaction.Builder deletions =
-          seen.transaction().read(Keys.SHARING.key(cluster));
+      Transaction.Builder deletions = seen.transaction().read(Keys.SHARING.key(cluster));
       idle.forEach(deletions::delete);
       boolean _ = store.isDone(client.commit(deletions.build()));
     }

@@ -85,7 +85,8 @@ public final class ChangeRetention {
     long total =
         before.bytes
             + rows(seen, kind, before.untilMillis, until).mapToLong(ChangeRetention::size).sum();
-    Transaction.Builder transaction = Transaction.reading(seen.history(), seen.order()).read(kind.sizeKey());
+    Transaction.Builder transaction =
+        Transaction.reading(seen.history(), seen.order()).read(kind.sizeKey());
     long expiry = nowMillis - KEPT.toMillis();
     Key youngest = kind.range(expiry, Long.MAX_VALUE).start();
     int deleted = 0;

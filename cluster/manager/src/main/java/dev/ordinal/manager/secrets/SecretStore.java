@@ -110,8 +110,7 @@ public record SecretStore(OrdinalClient client) {
     if (row.isPresent()) {
       Value anew = Value.of(keys.encrypt(name, keys.decrypt(name, ciphertext(row.get()))));
       Outcome outcome =
-          Attribution.commit(
-              client, Transaction.reading(snapshot).put(key(name), anew));
+          Attribution.commit(client, Transaction.reading(snapshot).put(key(name), anew));
       if (!(outcome instanceof Outcome.Refused)) {
         var _ = outcome.orThrow();
       }

@@ -261,7 +261,9 @@ public final class GuardedWriter {
       }
       hasCounters |= seen.content() instanceof Counter;
     }
-    return hasCounters || !pools.isEmpty() ? Transaction.reading(now.history(), now.order()) : Transaction.blind();
+    return hasCounters || !pools.isEmpty()
+        ? Transaction.reading(now.history(), now.order())
+        : Transaction.blind();
   }
 
   /** The differences that were committed. */
