@@ -64,11 +64,7 @@ func (v *viewReads) protect(txn *pb.Transaction, own int) error {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	if since < v.wholeSince {
-		if len(starts) > 0 {
-			return nil
-		}
-		return invalid("more than %d keys or %d ranges were read from this snapshot, which no transaction can protect; "+
-			"read those that it depends on through the transaction, or take a new snapshot", readKeysMax, readRangesMax)
+		return requireOwnReads(starts)
 	}
 	groups := txn.GetGroups()[:1]
 	if txn.AtLeast != nil { // A written key concerns only its own group.
@@ -82,6 +78,13 @@ func (v *viewReads) protect(txn *pb.Transaction, own int) error {
 	keys := slices.DeleteFunc(slices.Sorted(maps.Keys(v.keys)), func(key string) bool { return v.keys[key] < since || named[key] })
 	ranges := slices.SortedFunc(maps.Keys(v.ranges), func(a, b Range) int { return strings.Compare(a.Start, b.Start) })
 	ranges = slices.DeleteFunc(ranges, func(keys Range) bool { return v.ranges[keys] < since || slices.ContainsFunc(starts, keys.Contains) })
+	keyCount, rangeCount := len(groups)*len(keys), len(groups)*len(ranges)
+	for _, group := range txn.GetGroups() {
+		keyCount, rangeCount = keyCount+len(group.GetReadKeys()), rangeCount+len(group.GetReadRanges())
+	}
+	if keyCount > readKeysMax || rangeCount > readRangesMax {
+		return requireOwnReads(starts)
+	}
 	for index, group := range groups {
 		groups[index] = &pb.Group{
 			ReadKeys:     slices.Concat(group.GetReadKeys(), mapped(keys, readKey)),
@@ -90,6 +93,14 @@ func (v *viewReads) protect(txn *pb.Transaction, own int) error {
 		}
 	}
 	return nil
+}
+
+func requireOwnReads(own []string) error {
+	if len(own) > 0 {
+		return nil
+	}
+	return invalid("the reads of this snapshot would give the transaction more than %d keys or %d ranges; "+
+		"read those that it depends on through the transaction, or take a new snapshot", readKeysMax, readRangesMax)
 }
 
 // namedReads returns the keys that the groups read, and those keys with the starts of their ranges.

@@ -106,6 +106,7 @@ class Round:
 
     def __init__(self, client: Client, placer: Placer, view: View) -> None:
         self.client, self.placer, self.view = client, placer, view
+        self.plan = view = Transaction(view)  # It never commits, so what only informs the plan causes no conflict.
         self.nodes = {name_of(row.key): row.pool for row in view.scan(NODE)}
         self.gpus = {node: {row.key: row.pool for row in view.scan(f"{GPU}{node}/")} for node in self.nodes}
         self.specs = {name_of(row.key): row.text for row in view.scan(JOB)}
@@ -123,7 +124,7 @@ class Round:
             else:
                 self.clear(node)
         for name, job in sorted(self.jobs.items(), key=lambda each: -each[1].priority):
-            missing = [key for index in range(job.tasks) if not self.view.get(key := f"{TASK}{name}/{index}")]
+            missing = [key for index in range(job.tasks) if not self.plan.get(key := f"{TASK}{name}/{index}")]
             if missing and (nodes := set(self.candidates(job))):
                 self.placer.place(*(self.task(name, key, nodes) for key in missing)).result()
             elif len(missing) == 1:

@@ -51,7 +51,12 @@ class ViewReads:
             named |= {write.key for write in writes if write.WhichOneof("kind") not in _NEVER_READS}
         keys = sorted(key for key in keys if key not in named)
         ranges = [range for range in ranges if not any(start in range for start in starts)]
-        for group in groups[:1] if is_atomic else groups:
+        receivers = groups[:1] if is_atomic else groups
+        key_count = len(receivers) * len(keys) + sum(len(group.read_keys) for group in groups)
+        range_count = len(receivers) * len(ranges) + sum(len(group.read_ranges) for group in groups)
+        if key_count > KEYS_MAX or range_count > RANGES_MAX:
+            return _require_own_reads(starts)
+        for group in receivers:
             for key in keys:
                 group.read_keys.add(key=key)
             for range in ranges:
@@ -61,6 +66,6 @@ class ViewReads:
 def _require_own_reads(own: list[bytes]) -> None:
     if not own:
         raise ValueError(
-            f"more than {KEYS_MAX} keys or {RANGES_MAX} ranges were read from this view, which no transaction can "
-            "protect; read those that it depends on through the transaction, or take a new view"
+            f"the reads of this view would give the transaction more than {KEYS_MAX} keys or {RANGES_MAX} ranges; "
+            "read those that it depends on through the transaction, or take a new view"
         )

@@ -78,10 +78,21 @@ final class MirrorScope {
     }
   }
 
+  /** A range may pass over the excluded keys, because its reader has asked to leave them out. */
   void requireInside(KeyRange range) {
-    if (!contains(range.start()) || split(range).size() > 1) {
-      throw outside(range);
+    List<KeyRange> parts = split(range);
+    for (KeyRange part : parts) {
+      if (!contains(part.start()) && (parts.size() == 1 || !isExcluded(part))) {
+        throw outside(range);
+      }
     }
+  }
+
+  private boolean isExcluded(KeyRange part) {
+    Key end = part.end();
+    Key excludedEnd = excluded == null ? null : KeyRange.prefix(excluded).end();
+    return excludes(part.start())
+        && (excludedEnd == null || (end != null && end.compareTo(excludedEnd) <= 0));
   }
 
   private IllegalArgumentException outside(Object read) {

@@ -84,8 +84,18 @@ final class ViewReads {
         since(ranges, since).stream()
             .filter(range -> starts.stream().noneMatch(range::contains))
             .toList();
+    int receivers = isAtomic ? Math.min(1, groups.size()) : groups.size();
+    int keyCount = receivers * moreKeys.size();
+    int rangeCount = receivers * moreRanges.size();
+    for (Group group : groups) {
+      keyCount += group.readKeys().size();
+      rangeCount += group.readRanges().size();
+    }
+    if (keyCount > KEYS_MAX || rangeCount > Transaction.RANGES_MAX) {
+      return requireNamedReads(groups, starts);
+    }
     List<Group> result = new ArrayList<>(groups);
-    for (int index = 0; index < (isAtomic ? Math.min(1, groups.size()) : groups.size()); index++) {
+    for (int index = 0; index < receivers; index++) {
       result.set(index, with(groups.get(index), moreKeys, moreRanges));
     }
     return List.copyOf(result);
@@ -94,8 +104,8 @@ final class ViewReads {
   private static List<Group> requireNamedReads(List<Group> groups, List<Key> named) {
     if (named.isEmpty()) {
       throw new IllegalArgumentException(
-          ("more than %d keys or %d ranges were read from this view, which no transaction can"
-                  + " protect; name those that it depends on with read(...), or take a new view")
+          ("the reads of this view would give the transaction more than %d keys or %d ranges;"
+                  + " name those that it depends on with read(...), or take a new view")
               .formatted(KEYS_MAX, Transaction.RANGES_MAX));
     }
     return groups;

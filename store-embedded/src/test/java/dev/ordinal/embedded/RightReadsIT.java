@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Named.named;
 
 import dev.ordinal.client.Amounts;
+import dev.ordinal.client.Group;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Mirror;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Outcome;
+import dev.ordinal.client.Policy;
 import dev.ordinal.client.PoolWatch;
 import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Row;
@@ -146,6 +148,26 @@ class RightReadsIT {
           .isThrownBy(() -> conflicts(Transaction.reading(view)))
           .withMessageContaining("more than 4096 keys");
       assertThat(conflicts(Transaction.reading(view).read(NODE))).isFalse();
+    }
+  }
+
+  @Test
+  void aBatchWhoseGroupsNameTheirReadsStaysWithinTheLimit() {
+    List<Key> nodes = IntStream.range(0, 200).mapToObj(n -> Key.of("node/" + n)).toList();
+    Snapshot snapshot = client.snapshot();
+    assertThat(snapshot.getAll(nodes)).isEmpty();
+    Transaction.Builder batch = Transaction.reading(snapshot).policy(Policy.incremental());
+    for (Key node : nodes.subList(0, 50)) {
+      batch.group(Group.builder().read(node).put(node, Value.of("up")).build());
+    }
+    assertThat(client.commit(batch.build()).isCommitted()).isTrue();
+  }
+
+  @Test
+  void aScanPassesOverTheKeysThatAMirrorExcludes() {
+    try (Mirror mirror = client.mirrorExcept(NODES.start(), NODE)) {
+      assertThat(mirror.view().scan(NODES).map(Row::key)).containsExactly(OTHER);
+      assertThatIllegalArgumentException().isThrownBy(() -> mirror.view().get(NODE));
     }
   }
 

@@ -203,7 +203,7 @@ public final class AgentOptions {
       throws InterruptedException {
     keepRuntimeNamed(folder);
     Agent.Machine machine = machine(cluster, folder, defaults);
-    // A node of 0.9.0 or older names no runtime. On loopback, it is a trial on one machine.
+    // A node on loopback that names no runtime is a trial on one machine.
     boolean isTrial = !processes && defaults.getOrDefault(Attribute.ADDRESS, "").startsWith("127.");
     ContainerRuntime runtime = runtime(folder);
     return new Agent(

@@ -125,7 +125,9 @@ public record SharingControl(ClusterStore store, String cluster) {
    */
   private Transaction.Builder write(Catalog seen, SharingPolicy policy) {
     Key key = Keys.SHARING.key(cluster);
-    Transaction.Builder transaction = seen.transaction().read(Keys.CLUSTERS.key(cluster));
+    Transaction.Builder transaction =
+        Transaction.reading(seen.view().history(), seen.view().order())
+            .read(Keys.CLUSTERS.key(cluster));
     for (String share : policy.quotas().keySet()) {
       for (Resources.Kind kind : Resources.Kind.values()) {
         Key counter = Sharing.usageKey(cluster, share, kind);

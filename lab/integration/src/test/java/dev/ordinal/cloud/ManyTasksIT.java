@@ -12,6 +12,7 @@ import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.FakeInstance;
 import dev.ordinal.manager.testing.TestManager;
+import dev.ordinal.terminal.Screen;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,13 +31,18 @@ class ManyTasksIT {
       ClusterVerbs verbs = new ClusterVerbs("http://127.0.0.1:" + manager.port());
       for (String verb : List.of("tasks", "tasks", "services", "instances", "why 00000002")) {
         long begun = System.nanoTime();
-        assertThat(verbs.out(verb.split(" ")).lines()).hasSizeLessThanOrEqualTo(51);
+        assertThat(onTerminal(verbs, verb.split(" ")).lines()).hasSizeLessThanOrEqualTo(51);
         System.out.printf("%s: %d ms%n", verb, (System.nanoTime() - begun) / 1_000_000);
       }
 
-      assertThat(verbs.out("tasks")).contains("00000001-0000 ", "00000001-0001 ", "00000002 ");
+      assertThat(onTerminal(verbs, "tasks"))
+          .contains("00000001-0000 ", "00000001-0001 ", "00000002 ");
       assertThat(verbs.run("why", "00000001").err()).contains("Several task IDs begin with");
     }
+  }
+
+  private static String onTerminal(ClusterVerbs verbs, String... words) {
+    return Screen.runForCaller(200, () -> verbs.out(words));
   }
 
   /** Stores copies of one task. The first two have the same short ID. */

@@ -122,7 +122,9 @@ public final class LaunchTransaction {
   /** The same as a part of a request. Groups that commit together get one record. */
   Transaction build(Map<String, String> labels, Optional<Attribution> request) {
     Transaction.Builder transaction =
-        seen().transaction().mode(mode).policy(isAtomic() ? Policy.all() : Policy.incremental());
+        Transaction.reading(seen().view().history(), seen().view().order())
+            .mode(mode)
+            .policy(isAtomic() ? Policy.all() : Policy.incremental());
     labels.forEach(transaction::label);
     request.ifPresent(each -> each.labels().forEach(transaction::label));
     List<Group> groups = parts.stream().map(ItemWrites.Part::group).toList();

@@ -59,7 +59,9 @@ public record LateCharges(ClusterStore store, String cluster) {
       if (due.isEmpty() || refusal.isPresent()) {
         return refusal;
       }
-      Transaction.Builder transaction = seen.transaction().policy(Policy.incremental());
+      Transaction.Builder transaction =
+          Transaction.reading(seen.view().history(), seen.view().order())
+              .policy(Policy.incremental());
       due.forEach(task -> transaction.group(group(seen, task, isLimited)));
       if (store.isDone(Attribution.commitAsIs(store.client(), transaction.build()))) {
         return Optional.empty();

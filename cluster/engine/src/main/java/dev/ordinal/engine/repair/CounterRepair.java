@@ -127,7 +127,9 @@ public record CounterRepair(ClusterStore store, String cluster) {
     Operation fence =
         Operation.put(
             Keys.REPAIRS.key(cluster), Documents.write(new Repairs(count(seen, cluster) + 1)));
-    Transaction.Builder transaction = seen.transaction().policy(Policy.incremental());
+    Transaction.Builder transaction =
+        Transaction.reading(seen.view().history(), seen.view().order())
+            .policy(Policy.incremental());
     for (Discrepancy each : due) {
       Group correction = Objects.requireNonNull(each.correction());
       Group.Builder group = Group.builder().operation(fence);

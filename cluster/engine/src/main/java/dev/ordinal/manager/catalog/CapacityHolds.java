@@ -13,7 +13,9 @@ record CapacityHolds(ClusterStore store, OrdinalClient client) {
   boolean hold(
       Catalog seen, ReservationOwner who, SortedMap<String, Amount> wanted, Duration time) {
     CapacityHold held = CapacityHold.of(seen, who.cluster(), who.group());
-    Transaction.Builder transaction = seen.transaction().read(who.shelf().key(who.record()));
+    Transaction.Builder transaction =
+        Transaction.reading(seen.view().history(), seen.view().order())
+            .read(who.shelf().key(who.record()));
     if (!held.isEmpty()) {
       return store.isDone(
           client.commit(transaction.group(held.become(wanted, held.lease())).build()));
@@ -34,7 +36,12 @@ record CapacityHolds(ClusterStore store, OrdinalClient client) {
   void giveBack(Catalog seen, String cluster, String group) {
     CapacityHold held = CapacityHold.of(seen, cluster, group);
     if (!held.isEmpty()) {
-      boolean _ = store.isDone(client.commit(seen.transaction().group(held.end()).build()));
+      boolean _ =
+          store.isDone(
+              client.commit(
+                  Transaction.reading(seen.view().history(), seen.view().order())
+                      .group(held.end())
+                      .build()));
     }
   }
 }

@@ -4,7 +4,6 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Row;
-import dev.ordinal.client.Transaction;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.AccountSetting;
 import dev.ordinal.manager.model.ArnFormat;
@@ -57,12 +56,6 @@ public class Catalog {
   @Internal
   public ReadView view() {
     return view;
-  }
-
-  /** A transaction on this state that lists its own read set. */
-  @Internal
-  public Transaction.Builder transaction() {
-    return Transaction.reading(view.history(), view.order());
   }
 
   @Internal

@@ -38,7 +38,8 @@ record Sweep(
   /** Keeps what was written since {@code seen}. What is refused waits for the next time. */
   private void delete(Catalog seen, List<Key> keys) {
     for (List<Key> some : Lists.partition(keys, FORGOTTEN_MAX)) {
-      Transaction.Builder deletions = seen.transaction();
+      Transaction.Builder deletions =
+          Transaction.reading(seen.view().history(), seen.view().order());
       some.forEach(deletions::delete);
       boolean _ = store.isDone(client.commit(deletions.build()));
     }
@@ -68,7 +69,9 @@ record Sweep(
             .limit(FORGOTTEN_MAX)
             .toList();
     if (!idle.isEmpty()) {
-      Transaction.Builder deletions = seen.transaction().read(Keys.SHARING.key(cluster));
+      Transaction.Builder deletions =
+          Transaction.reading(seen.view().history(), seen.view().order())
+              .read(Keys.SHARING.key(cluster));
       idle.forEach(deletions::delete);
       boolean _ = store.isDone(client.commit(deletions.build()));
     }

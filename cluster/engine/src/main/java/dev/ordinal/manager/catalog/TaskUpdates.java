@@ -172,7 +172,9 @@ public final class TaskUpdates {
   private void commit(List<Update> batch) {
     boolean isCurrent = batch.stream().anyMatch(update -> update.attempts > 0);
     Catalog seen = isCurrent ? store.current() : store.latest();
-    Transaction.Builder transaction = seen.transaction().policy(Policy.incremental());
+    Transaction.Builder transaction =
+        Transaction.reading(seen.view().history(), seen.view().order())
+            .policy(Policy.incremental());
     List<Update> sent = new ArrayList<>();
     Set<String> judged = new HashSet<>();
     int operations = 0;

@@ -100,7 +100,9 @@ final class MachineOptions {
     AgentOptions options = AgentOptions.parse(agentOptions);
     options.checkGpus();
     options.warnings().forEach(System.err::println);
-    if (runsTasks && former.filter(MachineOptions::runsProcesses).isEmpty()) {
+    // No other machine can join a server on loopback, so that is a trial, like `cloud up`.
+    boolean isTrial = role == Role.SERVER && address.startsWith("127.");
+    if (runsTasks && !isTrial && former.filter(MachineOptions::runsProcesses).isEmpty()) {
       options.requireRuntime(givenToAgent.isEmpty() ? "-- " : "");
     }
     Networking networking =

@@ -328,7 +328,7 @@ class JoinPortIT {
 
   @Test
   void aNewAgentMustBeToldHowItRunsTasks(@TempDir Path other) {
-    assertThatThrownBy(() -> init(other, "--address=127.0.0.1 --name=b --agent"))
+    assertThatThrownBy(() -> init(other, "--address=203.0.113.1 --name=b --agent"))
         .hasMessageContainingAll("'-- --docker'", "'-- --processes'");
     assertThat(other).isEmptyDirectory();
   }

@@ -98,7 +98,8 @@ class ArchiveIT {
     cluster.advance(Duration.ofMinutes(1));
 
     assertThat(cluster.catalog().tasks(CLUSTER).count()).isBetween(1_000L, 1_099L);
-    assertThat(cluster.catalog().view().scan(KeyRange.prefix(ArchiveKeys.ROOT))).isEmpty();
+    assertThat(cluster.catalog().view().scan(KeyRange.prefix(Keys.ROOT)))
+        .noneMatch(row -> row.key().startsWith(ArchiveKeys.ROOT));
     List<Task> all = cluster.tasks();
     assertThat(all).hasSize(1_500);
     Usage used = usage();

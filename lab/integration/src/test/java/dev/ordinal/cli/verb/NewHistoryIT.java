@@ -20,12 +20,15 @@ import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.embedded.EmbeddedStore;
 import dev.ordinal.server.data.UnsafeRecovery;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,35 +40,46 @@ class NewHistoryIT {
   @TempDir private Path folder;
 
   @Test
-  void subscriptionsEndAndMirrorsAndWatchLoadTheNewState() {
+  void subscriptionsEndAndMirrorsAndWatchLoadTheNewState() throws IOException {
     StringWriter printed = new StringWriter();
     CompletableFuture<OrdinalException> ended = new CompletableFuture<>();
-    try (EmbeddedStore lost = EmbeddedStore.start(folder.resolve("lost"), 1);
-        EmbeddedStore restored = EmbeddedStore.start(folder.resolve("restored"), 1);
-        OrdinalClient writer = OrdinalClient.connect(restored.addresses())) {
-      List<String> both = List.of(lost.addresses().getFirst(), restored.addresses().getFirst());
-      put(writer, "kept");
-      HistoryId present = writer.snapshot().history();
-      restored.stopReplica(1);
-      try (OrdinalClient client = OrdinalClient.connect(both);
+    Path node = folder.resolve("store/node-1");
+    try (EmbeddedStore store = EmbeddedStore.start(folder.resolve("store"), 1)) {
+      put(store.client(), "kept");
+      store.stopReplica(1);
+      copy(node, folder.resolve("lagging"));
+      store.startReplica(1);
+      try (OrdinalClient client = OrdinalClient.connect(store.addresses());
           Mirror mirror = client.mirror(List.of());
           Subscription _ =
               client.subscribe(
                   client.snapshot().history(), OrderId.NONE, List.of(), endingIn(ended))) {
         var _ = mirror.awaitOrder(put(client, "gone")).join();
-        CompletableFuture<Integer> watch = watch(both, printed);
+        CompletableFuture<Integer> watch = watch(store.addresses(), printed);
         await().until(() -> printed.toString().contains("gone = 1"));
-        lost.stopReplica(1);
-        restored.startReplica(1);
+        store.stopReplica(1);
+        Files.move(node, folder.resolve("lost"));
+        Files.move(folder.resolve("lagging"), node);
+        var _ = new UnsafeRecovery(node).run();
+        store.startReplica(1);
 
-        assertThat(ended.join().newHistory()).contains(present);
+        HistoryId present = ended.join().newHistory().orElseThrow();
         await().until(() -> mirror.view().history().equals(present));
         assertThat(mirror.view().scan(KeyRange.all()).map(Row::key))
             .containsExactly(Key.of("kept"));
-        await().until(() -> printed.toString().contains("kept = 1"));
-        put(writer, "next");
+        await().until(() -> printed.toString().matches("(?s).*has a new history.*kept = 1.*"));
+        assertThat(client.snapshot().history()).isEqualTo(present);
+        put(client, "next");
         assertThat(watch.join()).isZero();
         assertThat(printed.toString()).containsSubsequence("has a new history", "kept", "next");
+      }
+    }
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, to.resolve(from.relativize(file)));
       }
     }
   }
@@ -118,7 +132,7 @@ class NewHistoryIT {
   private static CompletableFuture<Integer> watch(List<String> addresses, StringWriter printed) {
     PrintWriter both = new PrintWriter(printed, true);
     String[] words = {
-      "watch", "--after=0", "--count=2", "--addresses=" + String.join(",", addresses)
+      "watch", "--after=0", "--count=3", "--addresses=" + String.join(",", addresses)
     };
     return CompletableFuture.supplyAsync(
         () -> OrdinalMain.commandLine().setOut(both).setErr(both).execute(words),

@@ -276,6 +276,7 @@ class OnePrefixIT {
   }
 
   private static boolean writesAll(TransactionView view, Key counter) {
+    view.allowReadsOfOldState();
     view.put(KEY, VALUE);
     view.delete(Key.of("app/gone"));
     view.deleteRange(KeyRange.prefix("app/old/"));
@@ -309,6 +310,7 @@ class OnePrefixIT {
       readsAll(mirror.awaitCurrent().join());
       readsAll(mirror.awaitOrder(written).join());
       readsAll(mirror.view());
+      readsAll(mirror.peek());
       assertThat(event.join()).isNotNull();
     }
     try (PoolWatch watch = client.watchPools(PREFIXES);
@@ -316,6 +318,7 @@ class OnePrefixIT {
         var _ = client.placer(PREFIXES)) {
       assertThat(watch.awaitOrder(written).join().order().isBefore(written)).isFalse();
       assertThat(delayed.awaitCurrent().join().pools()).isEqualTo(watch.view().pools());
+      assertThat(watch.peek().pools()).isEqualTo(watch.view().pools());
     }
     CompletableFuture<JournalRecord> ofKeys = new CompletableFuture<>();
     try (Mirror keys = client.mirrorKeys(PREFIXES);
