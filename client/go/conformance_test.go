@@ -76,7 +76,7 @@ func TestTransactionsConform(t *testing.T) {
 
 func TestReadsConform(t *testing.T) {
 	runCases(t, "reads.json", func(t *testing.T, c sampleTransaction) {
-		replica := start(t, new(scripted))
+		replica := start(t, &scripted{rows: string(must(os.ReadFile("../conformance/reads.txtpb")))})
 		client, ctx := replica.connect(t), t.Context()
 		body := func(tx *ordinal.Txn) error {
 			for _, s := range c.Writes {
@@ -126,12 +126,18 @@ func (s step) read(ctx context.Context, from reader) bool {
 	return true
 }
 
-func (s *scripted) FindMoment(context.Context, *pb.FindMomentRequest) (*pb.FindMomentReply, error) {
+func (s *scripted) FindMoment(ctx context.Context, request *pb.FindMomentRequest) (*pb.FindMomentReply, error) {
+	if s.rows == "" {
+		return s.UnimplementedStoreServer.FindMoment(ctx, request)
+	}
 	return parse("found { order: 5 } history: 3", new(pb.FindMomentReply)), nil
 }
 
-func (s *scripted) Read(_ context.Context, request *pb.ReadRequest) (*pb.ReadReply, error) {
-	reply := parse(string(must(os.ReadFile("../conformance/reads.txtpb"))), new(pb.ReadReply))
+func (s *scripted) Read(ctx context.Context, request *pb.ReadRequest) (*pb.ReadReply, error) {
+	if s.rows == "" {
+		return s.UnimplementedStoreServer.Read(ctx, request)
+	}
+	reply := parse(s.rows, new(pb.ReadReply))
 	reply.Rows = slices.DeleteFunc(reply.Rows, func(row *pb.Row) bool {
 		key, span := string(row.GetKey()), request.GetRange()
 		isNamed := slices.ContainsFunc(request.GetKeys(), func(named []byte) bool { return string(named) == key })

@@ -30,6 +30,7 @@ const (
 type scripted struct {
 	pb.UnimplementedStoreServer
 	address string
+	rows    string        // The ReadReply of all keys. Without it, the replica has no reads.
 	hanging chan struct{} // It gets an element when a commit begins to hang.
 
 	mu         sync.Mutex

@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
  * several threads, as a parallel stream does. Nothing changes after the body has ended.
  */
 final class RecordingView implements TransactionView {
-  private static final Consumer<Row> NO_CHECK = row -> {};
-
   private final ReadView source;
   private final Set<Key> keys = new LinkedHashSet<>();
   private final Set<KeyRange> ranges = new LinkedHashSet<>();
@@ -48,12 +46,11 @@ final class RecordingView implements TransactionView {
 
   /** Returns the check of the rows that the read finds. */
   private synchronized Consumer<Row> recordRead(Runnable requireUnwritten, Runnable addition) {
-    if (ended) {
-      return NO_CHECK;
+    if (!ended) {
+      addition.run();
     }
-    addition.run();
-    if (!refusesWrittenRows || operations.isEmpty()) {
-      return NO_CHECK;
+    if (ended || !refusesWrittenRows || operations.isEmpty()) {
+      return row -> {};
     }
     requireUnwritten.run();
     return written.rowCheck();

@@ -92,7 +92,7 @@ class ChartValuesIT {
     return rendered
         .lines()
         .filter(line -> line.contains(key))
-        .map(line -> line.split(key)[1])
+        .map(line -> line.substring(line.indexOf(key) + key.length()))
         .toList();
   }
 

@@ -199,11 +199,11 @@ class ImagePlacementIT {
   @Test
   void aClusterOfProcessesRunsTheCommandOfADefinitionOrOfItsOverride() {
     String host = add("host", processes());
-    String override = "'overrides': {'containerOverrides': [{'name': 'c', 'command': %s}]},";
+    String override = "'overrides': {'containerOverrides': [{'name': 'c', 'command': ['true']}]},";
 
     define("nginx", "");
     assertThat(startOn(host, "")).contains(NEEDS_IMAGE);
-    assertThat(startOn(host, override.formatted("['true']"))).endsWith(host);
+    assertThat(startOn(host, override)).endsWith(host);
     define("nginx", COMMAND);
     assertThat(startOn(host, "")).endsWith(host);
   }

@@ -169,7 +169,8 @@ public record Instance(
     }
     for (String attribute : need.containerAttributes()) {
       ImageNeed image = ImageNeed.of(attribute);
-      if (image != null && !image.isMetBy(agent.runsContainers(), attributes::containsKey)) {
+      if (image != null
+          && !image.isMetBy(agent.runsContainers(), name -> attributes.containsKey(name))) {
         missing.add(image.lack());
       } else if (image == null && agent.runsContainers() && !meets(attribute)) {
         missing.add(attribute);

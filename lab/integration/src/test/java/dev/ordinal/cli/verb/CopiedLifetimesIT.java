@@ -192,10 +192,11 @@ class CopiedLifetimesIT {
 
   @Test
   void moreTimesThanAnIdentityHasLeasesAreImported() throws IOException {
-    String line = "{\"key\":\"a/many/%d\",\"value\":\"\",\"ttlMillis\":%d}";
     List<String> lines =
         IntStream.range(0, 12_000)
-            .mapToObj(i -> line.formatted(i, MONTH.toMillis() + i * 1_000L))
+            .mapToObj(i ->
+                "{\"key\":\"a/many/%d\",\"value\":\"\",\"ttlMillis\":%d}"
+                    .formatted(i, MONTH.toMillis() + i * 1_000L))
             .toList();
 
     assertThat(run(0, "import " + Files.write(folder.resolve("many.jsonl"), lines)))

@@ -114,7 +114,7 @@ record KeyWrite(KeyDifference difference, Map<Key, PoolPlan> plans) {
     }
     // Unlike an addition, this conflicts with another client's write.
     all.add(Operation.setBounds(key, counter.low(), counter.high()));
-    return all;
+    return List.copyOf(all);
   }
 
   /** Only a key of the same kind can be changed: a value, a counter or a pool. */

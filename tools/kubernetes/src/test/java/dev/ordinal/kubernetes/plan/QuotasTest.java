@@ -22,8 +22,9 @@ class QuotasTest {
           containers:
             - name: a
               resources: {requests: {cpu: "%d", memory: 1Gi, a.io/gpu: "1"}, limits: {memory: 2Gi}}
-        """;
-    return YAML.unmarshal(text.formatted(cpus), Pod.class);
+        """
+            .formatted(cpus);
+    return YAML.unmarshal(text, Pod.class);
   }
 
   private static Quotas quota(String spec, String name, String used, String hard) {
