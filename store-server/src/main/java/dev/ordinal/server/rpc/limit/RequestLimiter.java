@@ -7,6 +7,7 @@ import dev.ordinal.journal.codec.ElementLimits;
 import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.proto.store.v1.CommitFrame;
 import dev.ordinal.proto.store.v1.KeepAliveRequest;
+import dev.ordinal.proto.store.v1.LeaseTraceRequest;
 import dev.ordinal.proto.store.v1.ReadRequest;
 import dev.ordinal.proto.store.v1.StoreGrpc;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
@@ -89,7 +90,8 @@ public final class RequestLimiter extends ServerStreamTracer.Factory {
             rule(
                 "keys of a read",
                 ReadQuery.KEYS_MAX,
-                field(ReadRequest.getDescriptor(), ReadRequest.KEYS_FIELD_NUMBER)),
+                field(ReadRequest.getDescriptor(), ReadRequest.KEYS_FIELD_NUMBER),
+                field(LeaseTraceRequest.getDescriptor(), LeaseTraceRequest.KEYS_FIELD_NUMBER)),
             rule(
                 "prefixes of a subscription",
                 SubscribeCalls.PREFIXES_MAX,

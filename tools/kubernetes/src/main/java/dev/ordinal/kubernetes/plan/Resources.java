@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -123,11 +124,11 @@ public final class Resources {
             .map(Container::getResources)
             .filter(Objects::nonNull)
             .map(each -> exact(each.getLimits()))
-            .reduce(Map.of(), Resources::sum));
+            .reduce(new TreeMap<>(), Resources::sum));
   }
 
   static long amount(String resource, Quantity quantity) {
-    return amounts(exact(Map.of(resource, quantity))).get(dimension(resource));
+    return amounts(exact(Collections.singletonMap(resource, quantity))).get(dimension(resource));
   }
 
   private static Optional<ContainerStatus> reported(Pod pod, Container container) {
