@@ -51,6 +51,18 @@ class LintSourcesTest {
     assertThat(sources(pass)).hasSize(3);
   }
 
+  @Test
+  void aNewVersionOfTheProjectIsNoNewRule() throws Exception {
+    project.write("lab/style/rules.xml", "<version>1-SNAPSHOT</version>\n\n<max>1</max>\n");
+    String before = project.commit();
+
+    project.write("lab/style/rules.xml", "<version>2-SNAPSHOT</version>\n\n<max>1</max>\n");
+    assertThat(sources(before)).isEmpty();
+
+    project.write("lab/style/rules.xml", "<version>2-SNAPSHOT</version>\n\n<max>2</max>\n");
+    assertThat(sources(before)).hasSize(3);
+  }
+
   private List<String> sources(String commit) throws Exception {
     return project.script("lab/lint/sources", commit);
   }
