@@ -103,9 +103,9 @@ def test_holders_are_listed_across_pages_and_deleted(client: Client) -> None:
 
     clearing = Transaction(client.snapshot()).delete_holders("t/dead", "t/task/").delete("t/dead")
     assert clearing.get(tasks[3])
-    with pytest.raises(ValueError, match="has deleted"):
+    with pytest.raises(ValueError, match="has written"):
         clearing.get(tasks[0])
-    with pytest.raises(ValueError, match="has deleted"):
+    with pytest.raises(ValueError, match="has written"):
         list(clearing.scan("t/task/"))
     client.commit(clearing)
     assert [each.key for each in client.scan("t/")] == [b"t/live", tasks[3]]

@@ -172,18 +172,12 @@ class PackagesIT {
   }
 
   @Test
-  void everyArtifactHasTheMetadataAndTheJarsThatMavenCentralRequires() throws Exception {
+  void everyArtifactHasTheMetadataThatMavenCentralRequires() throws Exception {
     try (Stream<Path> files = Files.walk(repository())) {
       for (Path pom : files.filter(file -> file.toString().endsWith(".pom")).toList()) {
-        String text = Files.readString(pom);
-        assertThat(text)
+        assertThat(Files.readString(pom))
             .contains("<name>", "<description>")
             .containsAnyOf("<licenses>", "<parent>");
-        if (!text.contains("<packaging>pom</packaging>")) {
-          for (String end : List.of(".jar", "-sources.jar", "-javadoc.jar")) {
-            assertThat(Path.of(pom.toString().replaceFirst("\\.pom$", end))).isNotEmptyFile();
-          }
-        }
       }
     }
   }

@@ -41,14 +41,14 @@ class PythonExampleIT {
       import placer
       from ordinal.store._replicas import Replicas, message
       attempt = Replicas._attempt
-      async def lose(self, address, method, request, seconds):
-          reply = await attempt(self, address, method, request, seconds)
+      async def lose(self, address, method, *rest):
+          reply = await attempt(self, address, method, *rest)
           if method != "Store/Commit":
               return reply
           Replicas._attempt = attempt
           print((await self.call("Store/Status", message("StatusRequest"))).node, flush=True)
           sys.stdin.read()
-          return await attempt(self, address, method, request, seconds)
+          return await attempt(self, address, method, *rest)
       Replicas._attempt = lose
       placer.main()
       """;
