@@ -323,7 +323,7 @@ class JoinPortIT {
     assertThatThrownBy(() -> init(other, "--address=127.0.0.1 --cluster=default"))
         .hasMessageContaining("other options");
     assertThatThrownBy(() -> init(other, "--address=127.0.0.1 -- --cpu 256"))
-        .hasMessageContaining("add '--docker'");
+        .hasMessageContaining("other options");
   }
 
   @Test
