@@ -8,9 +8,13 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.embedded.EmbeddedStore;
+import dev.ordinal.local.Ports;
 import dev.ordinal.manager.testing.DirectApi;
+import dev.ordinal.server.config.Members;
+import dev.ordinal.server.config.Profile;
+import dev.ordinal.server.data.Formatting;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,14 +44,17 @@ class ReplacedHistoryIT {
 
   /** Fills two stores alike but for a mark, and replaces the first by the second. */
   private void assertFollows(String request, BiConsumer<DirectApi, Integer> fill, String shown) {
-    try (EmbeddedStore lost = EmbeddedStore.start(folder.resolve("lost"), 1);
-        EmbeddedStore next = EmbeddedStore.start(folder.resolve("next"), 1)) {
-      long order = fill(lost, LOST, fill);
-      assertThat(fill(next, NEXT, fill)).isEqualTo(order);
-      String past = "/api/" + request + "&at=" + order;
+    Members members = Members.onLoopback(Ports.free(2));
+    try (EmbeddedStore lost = stopped("lost", members);
+        EmbeddedStore next = stopped("next", members)) {
+      assertThat(next.addresses()).isEqualTo(lost.addresses());
+      next.startReplica(1);
+      long order = fill(next, NEXT, fill);
       next.stopReplica(1);
-      List<String> both = List.of(lost.addresses().getFirst(), next.addresses().getFirst());
-      try (Console console = Console.local(both, 0);
+      lost.startReplica(1);
+      assertThat(fill(lost, LOST, fill)).isEqualTo(order);
+      String past = "/api/" + request + "&at=" + order;
+      try (Console console = Console.local(lost.addresses(), 0);
           Visitor visitor = new Visitor(console)) {
         await()
             .untilAsserted(
@@ -66,6 +73,14 @@ class ReplacedHistoryIT {
                 () -> assertThat(visitor.get(past).body()).contains(shown.formatted(NEXT)));
       }
     }
+  }
+
+  private EmbeddedStore stopped(String name, Members members) {
+    Path data = folder.resolve(name);
+    Formatting.founder(data.resolve("node-1"), UUID.randomUUID(), 1, members, Profile.SMALL);
+    EmbeddedStore store = EmbeddedStore.start(data, 1);
+    store.stopReplica(1);
+    return store;
   }
 
   private static String historyId(Visitor visitor) {

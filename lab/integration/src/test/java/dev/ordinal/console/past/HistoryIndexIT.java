@@ -320,6 +320,7 @@ class HistoryIndexIT {
 
   /** The keys that the index finds if the store answers only for the archive. */
   private static List<Key> indexedKeys(HistoryIndex<?> history, ReadView snapshot) {
+    List<Key> keys = snapshot.scan(KeyRange.prefix(Keys.ROOT)).map(Row::key).toList();
     Function<KeyRange, Optional<Key>> first =
         range ->
             history.firstKey(
@@ -327,7 +328,7 @@ class HistoryIndexIT {
                 range,
                 part ->
                     part.start().startsWith(ArchiveKeys.ROOT)
-                        ? snapshot.scan(part).map(Row::key).findFirst()
+                        ? keys.stream().filter(part::contains).findFirst()
                         : Optional.empty());
     return Stream.iterate(
             first.apply(KeyRange.all()),
