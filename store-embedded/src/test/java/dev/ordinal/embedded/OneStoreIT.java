@@ -71,7 +71,7 @@ class OneStoreIT {
   void seedsOfTwoStoresDoNotTakeTurns(boolean unary) {
     try (ClientWarnings warnings = new ClientWarnings();
         Store first = new Store();
-        Store second = new Store();
+        Store second = new Store().stopped(); // The first seed to answer decides.
         OrdinalClient witness = connect(second.address(1));
         OrdinalClient client =
             OrdinalClient.builder(List.of(first.address(1), second.address(1)))
@@ -80,6 +80,7 @@ class OneStoreIT {
                 .readTimeout(PATIENCE)
                 .build()) {
       assertThat(client.commit(put("before"))).isInstanceOf(Outcome.Committed.class);
+      second.start(1);
       first.replicas.stop(1);
       var during = client.commitAsync(put("during"));
       warnings.awaitLine(
@@ -167,6 +168,11 @@ class OneStoreIT {
       ServerConfig config =
           InProcessReplicas.config(identity, addressing, advertised.nodes().size());
       replicas.start(config.withProcessors(2), Stores.DIRECT);
+    }
+
+    Store stopped() {
+      replicas.stop(1);
+      return this;
     }
 
     String address(int node) {
