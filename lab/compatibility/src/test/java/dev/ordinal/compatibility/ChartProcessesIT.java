@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 /** The charts' pods as processes, beside a bare API server. */
 @Tag("kubernetes")
 @Tag("heavy")
+@Tag("long")
 class ChartProcessesIT {
   @Test
   void aStoreIsFoundedOnceAndRestoredOnceWhateverIsLost() throws Exception {
