@@ -97,7 +97,6 @@
     <zstd.version>1.6.0-3</zstd.version>
     <immutables.version>2.12.3</immutables.version>
     <re2j.version>1.9</re2j.version>
-    <japicmp.version>1.1.0</japicmp.version>
     <jmh.version>1.37</jmh.version>
     <uplot.version>1.6.30</uplot.version>
     <preact.version>10.28.0</preact.version>
@@ -227,12 +226,12 @@
       </dependency>
       <dependency>
         <groupId>dev.ordinal</groupId>
-        <artifactId>ordinal-scheduler</artifactId>
+        <artifactId>ordinal-cluster-demo</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.ordinal</groupId>
-        <artifactId>ordinal-scheduler</artifactId>
+        <artifactId>ordinal-cluster-demo</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>
@@ -279,7 +278,7 @@
       </dependency>
       <dependency>
         <groupId>dev.ordinal</groupId>
-        <artifactId>ordinal-local-cluster</artifactId>
+        <artifactId>ordinal-store-local</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -721,17 +720,6 @@
         <exclusions>
           <exclusion>
             <groupId>*</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>com.github.siom79.japicmp</groupId>
-        <artifactId>japicmp</artifactId>
-        <version>${japicmp.version}</version>
-        <exclusions>
-          <exclusion>
-            <groupId>org.glassfish.jaxb</groupId>
             <artifactId>*</artifactId>
           </exclusion>
         </exclusions>

@@ -12,8 +12,6 @@
   <description>The public Java door to the store</description>
 
   <properties>
-    <!-- Users of the client may still be on Java 17. -->
-    <maven.compiler.release>17</maven.compiler.release>
     <surefire.forks>2</surefire.forks>
   </properties>
 

@@ -11,11 +11,6 @@
   <name>Ordinal: proto</name>
   <description>Wire contracts and the code generated from them</description>
 
-  <properties>
-    <!-- Users of the client may still be on Java 17. -->
-    <maven.compiler.release>17</maven.compiler.release>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.grpc</groupId>

@@ -22,7 +22,7 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-local-cluster</artifactId>
+      <artifactId>ordinal-store-local</artifactId>
     </dependency>
     <!-- The program that embeds the store chooses how to log. -->
     <dependency>

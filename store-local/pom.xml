@@ -7,7 +7,7 @@
     <artifactId>ordinal-parent</artifactId>
     <version>0.10.0-SNAPSHOT</version>
   </parent>
-  <artifactId>ordinal-local-cluster</artifactId>
+  <artifactId>ordinal-store-local</artifactId>
   <name>Ordinal: store-local</name>
   <description>Replicas as processes of their own on this machine: for demo, up, bench and tests</description>
 

@@ -123,7 +123,7 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-local-cluster</artifactId>
+      <artifactId>ordinal-store-local</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

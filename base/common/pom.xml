@@ -12,11 +12,6 @@
   <name>Ordinal: common</name>
   <description>TLS, backoff and text escaping, which the client and all programs share</description>
 
-  <properties>
-    <!-- The client depends on this module, and runs on Java 17. -->
-    <maven.compiler.release>17</maven.compiler.release>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.netty</groupId>

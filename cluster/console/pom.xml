@@ -15,7 +15,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-local-cluster</artifactId>
+      <artifactId>ordinal-store-local</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>

@@ -8,7 +8,7 @@
     <version>0.10.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>ordinal-scheduler</artifactId>
+  <artifactId>ordinal-cluster-demo</artifactId>
   <name>Ordinal: demo on the engine</name>
   <description>The demo's workloads as records of ECS, and schedulers that place them with the engine</description>
 

@@ -61,7 +61,7 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-scheduler</artifactId>
+      <artifactId>ordinal-cluster-demo</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>

@@ -19,7 +19,7 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-local-cluster</artifactId>
+      <artifactId>ordinal-store-local</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>

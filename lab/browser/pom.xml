@@ -56,7 +56,7 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-local-cluster</artifactId>
+      <artifactId>ordinal-store-local</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -86,7 +86,7 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-scheduler</artifactId>
+      <artifactId>ordinal-cluster-demo</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

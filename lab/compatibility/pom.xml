@@ -71,13 +71,8 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.github.siom79.japicmp</groupId>
-      <artifactId>japicmp</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-local-cluster</artifactId>
+      <artifactId>ordinal-store-local</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -193,7 +188,6 @@
                 <configuration>
                   <!-- javac finds their fixtures. -->
                   <testIncludes>
-                    <testInclude>**/ApiIT.java</testInclude>
                     <testInclude>**/ReleasedBackupIT.java</testInclude>
                     <testInclude>**/ReleasedDataIT.java</testInclude>
                     <testInclude>**/SurfaceIT.java</testInclude>

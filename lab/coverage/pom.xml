@@ -49,7 +49,7 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-local-cluster</artifactId>
+      <artifactId>ordinal-store-local</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
@@ -125,7 +125,7 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-scheduler</artifactId>
+      <artifactId>ordinal-cluster-demo</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>

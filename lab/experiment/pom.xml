@@ -31,7 +31,7 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-local-cluster</artifactId>
+      <artifactId>ordinal-store-local</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
@@ -39,7 +39,7 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-scheduler</artifactId>
+      <artifactId>ordinal-cluster-demo</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>

@@ -20,7 +20,7 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-local-cluster</artifactId>
+      <artifactId>ordinal-store-local</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -106,7 +106,7 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-scheduler</artifactId>
+      <artifactId>ordinal-cluster-demo</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -138,7 +138,7 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-scheduler</artifactId>
+      <artifactId>ordinal-cluster-demo</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

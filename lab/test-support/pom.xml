@@ -12,11 +12,6 @@
   <name>Ordinal: test support</name>
   <description>The settings and the console report that all tests share</description>
 
-  <properties>
-    <!-- The tests of the client are compiled for Java 17. -->
-    <maven.compiler.release>17</maven.compiler.release>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.junit.platform</groupId>

@@ -13,7 +13,6 @@
   <description>The Java client, with gRPC, Netty and Protocol Buffers under names that no other program uses</description>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
     <hidden>dev.ordinal.client.hidden</hidden>
   </properties>
 
@@ -145,6 +144,7 @@
             <configuration>
               <sourcepath>${project.basedir}/../../client/src/main/java:${project.basedir}/../../base/common/src/main/java</sourcepath>
               <subpackages>dev.ordinal.client</subpackages>
+              <excludePackageNames>dev.ordinal.client.internal:dev.ordinal.client.internal.*</excludePackageNames>
               <!-- Broken references and HTML fail the build. A tag that would only repeat a name may be left out. -->
               <doclint>all,-missing</doclint>
               <failOnWarnings>true</failOnWarnings>

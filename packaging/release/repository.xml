@@ -67,7 +67,7 @@
       <publish module="store-server"/>
       <publish module="consensus"/>
       <publish module="journal"/>
-      <publish module="local-cluster" folder="store-local"/>
+      <publish module="store-local"/>
       <publish module="cluster-manager" folder="cluster/manager"/>
       <publish module="agent" folder="cluster/agent"/>
       <publish module="schedulers" folder="cluster/schedulers"/>

@@ -12,8 +12,8 @@ import dev.ordinal.chaos.fault.Faults;
 import dev.ordinal.chaos.history.Check;
 import dev.ordinal.chaos.history.ClientRole;
 import dev.ordinal.chaos.history.Told;
-import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.admin.AccessRule;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalTls;
@@ -113,10 +113,10 @@ class ChaosIT {
   /** To whoever has the certificate of this process. */
   private static void giveRights(List<String> addresses) {
     try (OrdinalClient client = OrdinalClient.builder(addresses).build()) {
-      String identity = client.access().rules().identity();
+      String identity = client.admin().access().rules().identity();
       var _ =
           client
-              .access()
+              .admin().access()
               .change(
                   List.of(
                       new AccessRule.Grant("root", AccessRule.Right.ADMIN, null),

@@ -124,7 +124,7 @@ class DamagedReplicaIT {
 
   /** The disk that counts as {@code node}'s. */
   private String incarnation(int node) {
-    return client.membership().list().members().stream()
+    return client.admin().membership().list().members().stream()
         .filter(member -> member.node() == node)
         .findFirst()
         .orElseThrow()

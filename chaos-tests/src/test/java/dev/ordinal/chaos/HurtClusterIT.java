@@ -68,7 +68,7 @@ class HurtClusterIT {
       cluster.network().set(other.node(), cutOff, new LinkState.Cut());
     }
     OrderId without = put("b");
-    assertThat(client.status(address(cutOff)).current()).isLessThan(without);
+    assertThat(client.admin().status(address(cutOff)).current()).isLessThan(without);
     assertThat(cluster.network().harmed()).isPositive();
 
     cluster.network().heal();

@@ -8,9 +8,9 @@ import dev.ordinal.chaos.load.Load;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.client.ReplicaStatus;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.client.admin.ReplicaStatus;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.local.ReplicaProcess;
 import java.io.IOException;
@@ -57,7 +57,7 @@ class LateReplicaIT {
       int late = Servers.awaitLeader(client) % NODES + 1;
       ReplicaProcess victim = cluster.replica(late);
       String address = cluster.addresses().get(late - 1);
-      long behind = client.status(address).log().decidedSlot();
+      long behind = client.admin().status(address).log().decidedSlot();
       victim.kill();
       fill(client);
       await("the log to be cut").atMost(PATIENCE).until(() -> leaderBase(client) > behind);
@@ -69,7 +69,7 @@ class LateReplicaIT {
         Servers.awaitOrder(client, address, reached);
       }
       awaitAgreement(client, address);
-      assertThat(client.status(address).log().base()).isGreaterThan(behind);
+      assertThat(client.admin().status(address).log().base()).isGreaterThan(behind);
     } catch (Throwable failure) {
       throw new AssertionError("in " + folder, failure);
     }
@@ -88,7 +88,7 @@ class LateReplicaIT {
 
   private static long leaderBase(OrdinalClient client) {
     int leader = Servers.awaitLeader(client);
-    return client.status(client.addresses().get(leader - 1)).log().base();
+    return client.admin().status(client.addresses().get(leader - 1)).log().base();
   }
 
   /** What has come stays: each life goes on where the one before was ended. */
@@ -124,8 +124,8 @@ class LateReplicaIT {
         .atMost(PATIENCE)
         .until(() -> {
           int leader = Servers.awaitLeader(client);
-          ReplicaStatus there = client.status(client.addresses().get(leader - 1));
-          ReplicaStatus here = client.status(address);
+          ReplicaStatus there = client.admin().status(client.addresses().get(leader - 1));
+          ReplicaStatus here = client.admin().status(address);
           return here.current().equals(there.current()) && here.digest().equals(there.digest());
         });
   }

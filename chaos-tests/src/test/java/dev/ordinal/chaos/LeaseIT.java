@@ -12,6 +12,7 @@ import dev.ordinal.client.Lock;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Refusal;
+import dev.ordinal.client.RefusalReason;
 import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
@@ -110,7 +111,7 @@ class LeaseIT {
     assertThat(client.commit(Transaction.blind().require(lease.guard()).build()))
         .isInstanceOfSatisfying(
             Outcome.Refused.class,
-            refused -> assertThat(refused.toString()).contains(Refusal.Kind.LEASE_ENDED.name()));
+            refused -> assertThat(refused.refusals()).map(Refusal::reason).containsExactly(new RefusalReason.LeaseEnded()));
     await()
         .atMost(PATIENCE)
         .until(() -> client.snapshot(Consistency.linearizable()).get(timed).isEmpty());

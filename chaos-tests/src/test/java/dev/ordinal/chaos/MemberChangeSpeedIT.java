@@ -5,13 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.chaos.cluster.Processors;
 import dev.ordinal.client.Key;
-import dev.ordinal.client.MemberChange;
-import dev.ordinal.client.MemberList;
-import dev.ordinal.client.Membership;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.client.admin.MemberChange;
+import dev.ordinal.client.admin.MemberList;
+import dev.ordinal.client.admin.Membership;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.local.ReplicaProcess;
 import java.nio.file.Path;
@@ -72,7 +72,7 @@ class MemberChangeSpeedIT {
     try (LocalCluster cluster = Servers.start(folder, Processors.TWO);
         OrdinalClient client = OrdinalClient.connect(cluster.addresses());
         OrdinalClient operator = OrdinalClient.connect(cluster.addresses())) {
-      Membership membership = operator.membership();
+      Membership membership = operator.admin().membership();
       ReplicaProcess _ = cluster.join(membership.list().cluster());
       for (int round = 0; round < ROUNDS; round++) {
         awaitReady(membership);

@@ -1,8 +1,8 @@
 package dev.ordinal.chaos;
 
-import dev.ordinal.client.MemberList;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
+import dev.ordinal.client.admin.MemberList;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
@@ -29,7 +29,7 @@ record Members(OrdinalClient client) {
         .atMost(PATIENCE)
         .pollInterval(FibonacciPollInterval.fibonacci())
         .ignoreException(OrdinalException.class)
-        .until(() -> client.membership().list(), list -> list.byLeader() && holds.test(list));
+        .until(() -> client.admin().membership().list(), list -> list.byLeader() && holds.test(list));
   }
 
   int leader() {
@@ -75,7 +75,7 @@ record Members(OrdinalClient client) {
     MemberList.Progress progress = one.progress();
     return progress != null
         && progress.ready()
-        && client.status(one.address()).node() == one.node();
+        && client.admin().status(one.address()).node() == one.node();
   }
 
   private static Stream<Seen> seen(MemberList list) {

@@ -68,9 +68,9 @@ class MovedReplicaIT {
         publish(follower, host);
         start(processes, follower);
 
-        awaiting(PATIENCE).until(() -> client.status(address(follower)).node() == follower);
+        awaiting(PATIENCE).until(() -> client.admin().status(address(follower)).node() == follower);
         awaiting(SOONER_THAN_THE_CACHE)
-            .until(() -> !client.status(address(follower)).current().isBefore(missed));
+            .until(() -> !client.admin().status(address(follower)).current().isBefore(missed));
       }
     }
   }

@@ -71,7 +71,7 @@ public final class Servers {
     await(address + " to reach order ID " + order)
         .atMost(Duration.ofMinutes(1))
         .ignoreException(OrdinalException.class)
-        .until(() -> !client.status(address).current().isBefore(order));
+        .until(() -> !client.admin().status(address).current().isBefore(order));
   }
 
   /** Waits for so many more commits, as a sign that the store is there. */

@@ -55,7 +55,7 @@ class SnapshotSpeedIT {
       int late = Servers.awaitLeader(client) % NODES + 1;
       ReplicaProcess victim = cluster.replica(late);
       String address = cluster.addresses().get(late - 1);
-      long behind = client.status(address).log().decidedSlot();
+      long behind = client.admin().status(address).log().decidedSlot();
       victim.kill();
       fill(client);
       await().atMost(PATIENCE).until(() -> leaderBase(client) > behind);
@@ -74,7 +74,7 @@ class SnapshotSpeedIT {
       } while (Files.exists(incoming));
       double seconds = (System.nanoTime() - began) / 1e9;
       Servers.awaitOrder(client, address, client.snapshot().order());
-      assertThat(client.status(address).log().base()).isGreaterThan(behind);
+      assertThat(client.admin().status(address).log().base()).isGreaterThan(behind);
       double mib = bytes(folder.resolve("node-" + late).resolve("state")) / (double) (1 << 20);
       System.out.printf(
           "snapshot of %.0f MiB fetched, verified and installed in %.1f s: %.0f MiB/s;"
@@ -136,6 +136,6 @@ class SnapshotSpeedIT {
 
   private static long leaderBase(OrdinalClient client) {
     int leader = Servers.awaitLeader(client);
-    return client.status(client.addresses().get(leader - 1)).log().base();
+    return client.admin().status(client.addresses().get(leader - 1)).log().base();
   }
 }

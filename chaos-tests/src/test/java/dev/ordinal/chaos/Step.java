@@ -1,7 +1,7 @@
 package dev.ordinal.chaos;
 
-import dev.ordinal.client.MemberList;
-import dev.ordinal.client.MemberList.Role;
+import dev.ordinal.client.admin.MemberList;
+import dev.ordinal.client.admin.MemberList.Role;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,14 +3,20 @@ package dev.ordinal.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one key after a transaction that changed it.
+ * What a transaction did to one key.
  *
- * @param content null if it was deleted
- * @param priorOrder the transaction that changed the key before; {@link OrderId#NONE}: it did not
- *     exist
+ * @param row the key's new version; null if it was deleted
+ * @param priorOrder the transaction that changed the key before; {@link OrderId#NONE} if the key
+ *     did not exist
  */
-public record Change(Key key, @Nullable Content content, OrderId priorOrder) {
+public record Change(Key key, @Nullable Row row, OrderId priorOrder) {
+  /** Whether the key was deleted. */
   public boolean isDeletion() {
-    return content == null;
+    return row == null;
+  }
+
+  /** The {@link Row#content} of the new version; null if the key was deleted. */
+  public @Nullable Content content() {
+    return row == null ? null : row.content();
   }
 }

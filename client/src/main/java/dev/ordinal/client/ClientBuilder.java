@@ -1,5 +1,11 @@
 package dev.ordinal.client;
 
+import dev.ordinal.client.internal.StoreClient;
+import dev.ordinal.client.internal.call.Address;
+import dev.ordinal.client.internal.call.ClientSettings;
+import dev.ordinal.client.internal.call.TokenFile;
+import dev.ordinal.client.internal.loop.NettyTransport;
+import dev.ordinal.client.internal.loop.Transport;
 import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.common.Internal;
@@ -131,25 +137,21 @@ public final class ClientBuilder {
    * @throws IllegalArgumentException if a TLS file is missing, or the files do not match
    */
   public OrdinalClient build() {
-    return StoreClient.start(settings());
+    ClientSettings settings = settings(); // It may throw, so no thread has started yet.
+    return new StoreClient(settings, new NettyTransport());
   }
 
-  /** Creates a client on other threads and channels than those of this machine. */
+  /**
+   * Creates a client on other threads and channels than those of this machine.
+   *
+   * @hidden
+   */
   @Internal
   public OrdinalClient build(Transport transport) {
     return new StoreClient(settings(), transport);
   }
 
-  /**
-   * The same as {@link #build}.
-   *
-   * @deprecated use {@link #build}: despite its name, this method does not connect
-   */
-  @Deprecated(since = "0.3.0")
-  @SuppressWarnings("InlineMeSuggester") // the client does not depend on Error Prone's annotations
-  public OrdinalClient connect() {
-    return build();
-  }
+  
 
   ClientSettings settings() {
     return new ClientSettings(

@@ -9,7 +9,4 @@ import java.util.Optional;
  *     came with the refusal; others are fetched on demand. Empty if the store sent no rows
  */
 public record CommitAttempt(Outcome outcome, Optional<ReadView> present) {
-  static CommitAttempt of(Outcome outcome) {
-    return new CommitAttempt(outcome, Optional.empty());
-  }
 }

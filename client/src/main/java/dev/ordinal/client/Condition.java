@@ -31,7 +31,7 @@ public final class Condition {
   /**
    * Begins a condition that must hold for every key of {@code range}. The store reads the keys in
    * order until one fails. It refuses a transaction whose conditions would visit more than 131,072
-   * keys of ranges (4,096 below feature level 0.4), or read more than 32 MiB.
+   * keys of ranges , or read more than 32 MiB.
    */
   public static Subject onEvery(KeyRange range) {
     Key end = range.end();

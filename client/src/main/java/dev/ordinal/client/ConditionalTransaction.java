@@ -1,6 +1,9 @@
 package dev.ordinal.client;
 
 import com.google.protobuf.TextFormat;
+import dev.ordinal.client.internal.wire.EncodedTransaction;
+import dev.ordinal.client.internal.wire.Limits;
+import dev.ordinal.client.internal.wire.TransactionCodec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +22,7 @@ import java.util.Map;
  * }</pre>
  *
  * <p>All conditions see the state before the transaction, and the writes on the chosen path are
- * atomic. It is immutable, and each {@link OrdinalClient#evaluate} is a transaction of its own. The
- * store needs feature level 0.3.
+ * atomic. It is immutable, and each {@link OrdinalClient#evaluate} is a transaction of its own. 
  */
 public final class ConditionalTransaction {
   /** The most steps of one transaction, over all branches. It may have as many conditions. */
@@ -31,14 +33,14 @@ public final class ConditionalTransaction {
 
   private final List<dev.ordinal.proto.store.v1.Step> steps;
   private final Map<String, String> labels;
-  private final Transaction transaction;
+  private final EncodedTransaction encoded;
 
   private ConditionalTransaction(
       List<dev.ordinal.proto.store.v1.Step> steps, Map<String, String> labels, boolean session) {
     Limits.check(steps, labels);
     this.steps = steps;
     this.labels = labels;
-    this.transaction = new Transaction(steps, labels, session);
+    this.encoded = new EncodedTransaction(TransactionCodec.encode(labels, steps), session, false);
   }
 
   /**
@@ -54,7 +56,7 @@ public final class ConditionalTransaction {
   public ConditionalTransaction label(String name, String value) {
     Map<String, String> more = new LinkedHashMap<>(labels);
     more.put(name, value);
-    return new ConditionalTransaction(steps, more, transaction.usesSession());
+    return new ConditionalTransaction(steps, more, encoded.usesSession());
   }
 
   /** A copy that is sent without a session, see {@link Transaction.Builder#withoutSession}. */
@@ -64,12 +66,11 @@ public final class ConditionalTransaction {
 
   /** The transaction encoded as in {@code transaction.proto}, without a session. */
   public byte[] toBytes() {
-    return transaction.toBytes();
+    return encoded.bytes().toByteArray();
   }
 
-  /** The form in which it is sent and retried. */
-  Transaction transaction() {
-    return transaction;
+  EncodedTransaction encoded() {
+    return encoded;
   }
 
   @Override

@@ -1,34 +1,41 @@
 package dev.ordinal.client;
 
-import dev.ordinal.common.Internal;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.Collections;
-import java.util.LinkedHashMap;
+import com.google.common.collect.ImmutableMap;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The journal's record of a committed transaction.
  *
+ * @param labels see {@link Transaction.Builder#label}
  * @param changes one per key, in key order; in a filtered subscription, only those under its
  *     prefixes
+ * @param digest a hash of the whole journal through this record
+ * @param time when the leader accepted it, in milliseconds. It never falls from one record to the
+ *     next, unless a clock was set back by more than a minute. Records that Ordinal 0.2 or older
+ *     has stored have none
+ * @param caller an identity. Empty for an anonymous caller and for the store's own records. While
+ *     access control is on, only subscribers with {@code admin} on all keys see it
  */
 public record JournalRecord(
-    OrderId order, Author author, Map<String, String> labels, List<Change> changes, Value digest) {
+    OrderId order,
+    Author author,
+    Map<String, String> labels,
+    List<Change> changes,
+    Value digest,
+    Optional<Instant> time,
+    Optional<String> caller) {
+  /** Copies the collections. */
   public JournalRecord {
-    labels = Collections.unmodifiableMap(new LinkedHashMap<>(labels));
+    labels = ImmutableMap.copyOf(labels);
     changes = List.copyOf(changes);
   }
 
-  /** Decodes a record as the store sends it. */
-  @Internal
-  public static JournalRecord of(dev.ordinal.proto.store.v1.Record message) {
-    try {
-      return RecordDecoder.decode(message.toByteString().newCodedInput()).record();
-    } catch (IOException e) {
-      throw new UncheckedIOException("a message in memory is well-formed", e);
-    }
+  /** A copy with other changes, such as a selection of them. */
+  public JournalRecord withChanges(List<Change> others) {
+    return new JournalRecord(order, author, labels, others, digest, time, caller);
   }
 
   /**

@@ -22,28 +22,21 @@ public interface Lock extends AutoCloseable {
 
   Lease lease();
 
-  /**
-   * Whether the lock is not {@linkplain #lost lost}, and its lease {@linkplain Lease#isHeld is
-   * held}.
-   */
-  default boolean isHeld() {
-    return lease().isHeld();
-  }
+  /** Whether the lock is not {@linkplain #lost lost}, and its lease {@linkplain Lease#isHeld is held}. */
+  boolean isHeld();
 
   /**
    * Completes with the reason when the lock or its client is closed, its lease is lost, or somebody
    * has deleted its key or changed its value. The client reads the key once a second, or less often
    * if it holds over 100 locks. Dependent actions must not block.
    */
-  default CompletableFuture<String> lost() {
-    return lease().lost();
-  }
+  CompletableFuture<String> lost();
 
   /**
    * Adds guards that refuse the transaction unless this acquisition still owns the key. A later
    * acquisition does not satisfy them, even under the same lease.
    */
-  <B extends GroupSteps<B>> B guards(B transaction);
+  <B extends Writes<B>> B guards(B transaction);
 
   /**
    * Releases the key if this acquisition still owns it; the lease stays. Waits at most the commit

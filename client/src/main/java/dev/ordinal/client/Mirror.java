@@ -28,11 +28,12 @@ public interface Mirror extends AutoCloseable {
    */
   View view();
 
-  /** As {@link #view}, but it never waits. Before the first load it is at {@link OrderId#NONE}. */
+  /** As {@link #view}, but it never waits. Before the first load it is at {@link OrderId#NONE}.
+   *
+   * @hidden
+   */
   @Internal
-  default View peek() {
-    return view();
-  }
+  View peek();
 
   /** Completes, on the mirror's thread, with a view at {@code order} or later. */
   CompletableFuture<View> awaitOrder(OrderId order);
@@ -62,16 +63,14 @@ public interface Mirror extends AutoCloseable {
    *
    * @return closes the registration
    */
-  default Registration listenForRefusals(Consumer<OrdinalException> listener) {
-    throw new UnsupportedOperationException("this mirror does not report refusals");
-  }
+  Registration listenForRefusals(Consumer<OrdinalException> listener);
 
   /**
    * Moves the subscription to the leader whenever a caller waits for the mirror. A follower learns
    * of a commit up to a few milliseconds later. Use it for the few mirrors that wait for their own
    * commits: each one is work for the leader that a follower could do.
    */
-  default void preferLeader() {}
+  void preferLeader();
 
   /** Ends the subscription. Views stay readable, and pending futures fail. */
   @Override

@@ -3,11 +3,12 @@ package dev.ordinal.client;
 import java.util.List;
 
 /**
- * A write in a transaction.
+ * A write in a transaction. Make one with a static method, or add it directly with the method of
+ * the same name in {@link Writes}.
  *
  * <p>A written key counts as read: the transaction conflicts if the key has changed since the
  * snapshot. {@link #asBlind} turns that check off for one operation. {@link Add}, {@link Claim},
- * {@link #setCapacity} and {@link #deleteHolders} never count as reads.
+ * {@link SetCapacity} and {@link DeleteHolders} never count as reads.
  */
 public sealed interface Operation {
   /** The key that is written; for a range, its start. */
@@ -16,166 +17,131 @@ public sealed interface Operation {
   /** The same operation, whose key does not count as read. */
   Operation asBlind();
 
+  /** A {@link Put} of a permanent value. */
   static Operation put(Key key, Value value) {
-    return new Put(key, value, false, Tenure.forever());
+    return put(key, value, Tenure.forever());
   }
 
-  /** Puts a value that expires with a lease or a time to live. */
+  /** A {@link Put} of a value that ends with a lease or a time to live. */
   static Operation put(Key key, Value value, Tenure tenure) {
-    return new Put(key, value, false, tenure);
+    return new Put(key, value, tenure, false);
   }
 
+  /** An {@link Update}. */
+  static Operation update(Key key, Value value) {
+    return new Update(key, value, false);
+  }
+
+  /** A {@link Delete}. */
   static Operation delete(Key key) {
     return new Delete(key, false);
   }
 
+  /** A {@link DeleteRange}. */
   static Operation deleteRange(KeyRange range) {
     return new DeleteRange(range, false);
   }
 
-  static Operation add(Key key, long delta) {
-    return new Add(key, delta);
-  }
-
-  /** An addition that is undone when {@code lease} ends; see {@link Claim}. */
-  static Operation claim(Key key, long delta, Lease lease) {
-    return new Claim(key, delta, lease.id());
-  }
-
+  /** A {@link CreateCounter}. */
   static Operation createCounter(Key key, Counter counter) {
     return new CreateCounter(key, counter, false);
   }
 
+  /** An {@link Add}. */
+  static Operation add(Key key, long delta) {
+    return new Add(key, delta);
+  }
+
+  /** A {@link Claim}. */
+  static Operation claim(Key key, long delta, Lease lease) {
+    return new Claim(key, delta, lease.id());
+  }
+
+  /** A {@link SetBounds}. */
   static Operation setBounds(Key key, long low, long high) {
     return new SetBounds(key, low, high, false);
   }
 
-  /**
-   * Puts a value, frees the allocations that its key had, and makes one for each demand. Like a
-   * put, it replaces the row's lease or time to live; {@link #reallocate} keeps them. A later put
-   * keeps the allocations, and whatever deletes the row frees them. The pools never count as read.
-   *
-   * <p>It is refused if a demand fits none of its candidate pools. It cannot be a step of a {@link
-   * ConditionalTransaction}.
-   */
+  /** An {@link Allocate} for a permanent row. */
   static Operation allocate(Key key, Value value, Demand... demands) {
     return allocate(key, value, Tenure.forever(), demands);
   }
 
-  /** Allocates for a row that expires with a lease or a time to live. */
+  /** An {@link Allocate} for a row that ends with a lease or a time to live. */
   static Operation allocate(Key key, Value value, Tenure tenure, Demand... demands) {
-    return allocate(key, value, tenure, (AllocationRequest[]) demands);
+    return new Allocate(key, value, tenure, List.of(demands), false);
   }
 
-  /** Allocates for demands that may have options. */
-  static Operation allocate(Key key, Value value, AllocationRequest... demands) {
-    return allocate(key, value, Tenure.forever(), demands);
+  /** A {@link Reallocate} that replaces all allocations of the row. */
+  static Operation reallocate(Key key, Demand... demands) {
+    return reallocate(key, KeyRange.all(), demands);
   }
 
-  /** Allocates for demands that may have options, in a row that expires. */
-  static Operation allocate(Key key, Value value, Tenure tenure, AllocationRequest... demands) {
-    return put(key, value.carrying(new PutVariant.Allocate(List.of(demands))), tenure);
+  /** A {@link Reallocate} that replaces only the allocations from the range {@code pools}. */
+  static Operation reallocate(Key key, KeyRange pools, Demand... demands) {
+    return new Reallocate(key, pools, List.of(demands), false);
   }
 
-  /**
-   * Replaces all allocations of a row, and keeps its value, its lease and its deadline. Without
-   * demands, it only frees the existing allocations. A missing row is refused with {@link
-   * RefusalReason.GuardFailed}.
-   *
-   * <p>It needs feature level 0.8, and cannot be a step of a {@link ConditionalTransaction}.
-   */
-  static Operation reallocate(Key key, AllocationRequest... demands) {
-    return withoutValue(key, new PutVariant.Reallocate(null, List.of(demands)));
-  }
-
-  /**
-   * As {@link #reallocate(Key, AllocationRequest...)}, but replaces only the allocations from the
-   * range {@code pools}, such as those of machines. The row keeps its others, and they need no
-   * right. A candidate outside the range makes the transaction invalid. It needs feature level 0.9.
-   */
-  static Operation reallocate(Key key, KeyRange pools, AllocationRequest... demands) {
-    return withoutValue(key, new PutVariant.Reallocate(pools, List.of(demands)));
-  }
-
-  /**
-   * Replaces the value of a row, and keeps its lease, its deadline and its allocations. A missing
-   * row is refused with {@link RefusalReason.GuardFailed}. It needs feature level 0.8.
-   */
-  static Operation update(Key key, Value value) {
-    return put(key, value.carrying(new PutVariant.Update()));
-  }
-
-  /** Makes an open resource pool; refused if the key exists. */
+  /** A {@link CreatePool}. */
   static Operation createPool(Key key, Amounts capacity) {
-    return withoutValue(key, new PutVariant.CreatePool(capacity));
+    return new CreatePool(key, capacity, false);
   }
 
-  /** Replaces the capacity of a pool in all dimensions; refused if it lowers one below its use. */
+  /** A {@link ResizePool}. */
   static Operation resizePool(Key key, Amounts capacity) {
-    return withoutValue(key, new PutVariant.ResizePool(capacity));
+    return new ResizePool(key, capacity, false);
   }
 
-  /**
-   * Sets the capacity of a pool in one dimension, even below its use. Existing allocations stay,
-   * and new ones are refused until they fit. It never conflicts, and needs feature level 0.8.
-   */
+  /** A {@link SetCapacity}. */
   static Operation setCapacity(Key pool, String dimension, long capacity) {
-    return withoutValue(pool, new PutVariant.SetCapacity(dimension, capacity)).asBlind();
+    return new SetCapacity(pool, dimension, capacity);
   }
 
-  /** Makes a pool refuse new allocations. Existing allocations stay. */
+  /** A {@link ClosePool}. */
   static Operation closePool(Key key) {
-    return withoutValue(key, new PutVariant.SetPoolClosed(true));
+    return new ClosePool(key, false);
   }
 
-  /** Undoes {@link #closePool}. */
+  /** An {@link OpenPool}. */
   static Operation openPool(Key key) {
-    return withoutValue(key, new PutVariant.SetPoolClosed(false));
+    return new OpenPool(key, false);
   }
 
-  /**
-   * Deletes the rows in the range {@code rows} that hold an allocation of {@code pool}, which frees
-   * all their allocations. A missing pool has no holders. It never conflicts, and has the limits of
-   * {@link #deleteRange}. It needs the right to write {@code rows}, and feature level 0.8.
-   */
+  /** A {@link DeleteHolders}. */
   static Operation deleteHolders(Key pool, KeyRange rows) {
-    return withoutValue(pool, new PutVariant.DeleteHolders(rows)).asBlind();
+    return new DeleteHolders(pool, rows);
   }
 
-  private static Operation withoutValue(Key key, PutVariant variant) {
-    return put(key, Value.of("").carrying(variant));
+  private static List<Demand> checked(List<Demand> demands) {
+    long allocations = 0;
+    for (Demand demand : demands) {
+      allocations += demand.count();
+    }
+    if (allocations > Demand.PER_ROW_MAX) {
+      throw new IllegalArgumentException(
+          "a row has at most %d allocations, but these demands ask for %d"
+              .formatted(Demand.PER_ROW_MAX, allocations));
+    }
+    return List.copyOf(demands);
   }
 
-  /**
-   * Sets the bytes of a key, new or not. Refused on a counter and on a pool.
-   *
-   * <p>{@link #update} and the operations on pools have this type too, because a new case would
-   * break existing switches. {@link #isPlain} tells them apart.
-   */
-  record Put(Key key, Value value, boolean blind, Tenure tenure) implements Operation {
-    /** Whether this is an ordinary put, rather than an update or an operation on pools. */
-    public boolean isPlain() {
-      return value.variant() == null;
-    }
-
-    @Override
-    public String toString() {
-      PutVariant variant = value.variant();
-      return variant == null
-          ? "Put[key=%s, value=%s, blind=%b, tenure=%s]".formatted(key, value, blind, tenure)
-          : variant.describe(this);
-    }
-
+  /** Sets the value and the tenure of a key, new or not. The row keeps its allocations. Refused on a counter and on a pool. */
+  record Put(Key key, Value value, Tenure tenure, boolean blind) implements Operation {
     @Override
     public Put asBlind() {
-      return new Put(key, value, true, tenure);
+      return new Put(key, value, tenure, true);
     }
   }
 
-  /**
-   * Removes a key, if it exists, and frees its allocations. A pool can be removed only if the same
-   * alternative frees all its allocations.
-   */
+  /** Replaces the value of a row, and keeps its lease, its deadline and its allocations. A missing row is refused with {@link RefusalReason.GuardFailed}. */
+  record Update(Key key, Value value, boolean blind) implements Operation {
+    @Override
+    public Update asBlind() {
+      return new Update(key, value, true);
+    }
+  }
+
+  /** Removes a key, if it exists, and frees its allocations. A pool can be removed only if the same alternative frees all its allocations. */
   record Delete(Key key, boolean blind) implements Operation {
     @Override
     public Delete asBlind() {
@@ -196,29 +162,6 @@ public sealed interface Operation {
     }
   }
 
-  /** Changes a counter by {@code delta}; refused only if a bound would break. */
-  record Add(Key key, long delta) implements Operation {
-    @Override
-    public Add asBlind() {
-      return this;
-    }
-  }
-
-  /**
-   * Changes a counter by {@code delta} until the lease with this ID ends. The store then undoes the
-   * change, atomically with the end of the lease. This is an escrow: the store refuses any addition
-   * after which releasing the open claims would break a bound. Claims of one lease on one counter
-   * add up, so an opposite claim releases a part or all. Deleting a counter deletes its claims.
-   *
-   * <p>Refused if a bound would break, now or on release, or if the lease has ended.
-   */
-  record Claim(Key key, long delta, long lease) implements Operation {
-    @Override
-    public Claim asBlind() {
-      return this;
-    }
-  }
-
   /** Makes a new counter; refused if the key exists. */
   record CreateCounter(Key key, Counter counter, boolean blind) implements Operation {
     @Override
@@ -227,11 +170,27 @@ public sealed interface Operation {
     }
   }
 
-  /**
-   * Changes the bounds of a counter, both inclusive. Refused if its value is outside them, now or
-   * when its claims are released.
-   */
+  /** Changes a counter by {@code delta}; refused if the counter is missing, or a bound would break. */
+  record Add(Key key, long delta) implements Operation {
+    @Override
+    public Add asBlind() {
+      return this;
+    }
+  }
+
+  /** Changes a counter by {@code delta} until the lease with this ID ends. The store then undoes the change, atomically with the end of the lease. This is an escrow: the store refuses any addition after which releasing the open claims would break a bound. Claims of one lease on one counter add up, so an opposite claim releases a part or all. Deleting a counter deletes its claims.
+   *
+   * <p>Refused if a bound would break, now or on release, or if the lease has ended. */
+  record Claim(Key key, long delta, long lease) implements Operation {
+    @Override
+    public Claim asBlind() {
+      return this;
+    }
+  }
+
+  /** Changes the bounds of a counter, both inclusive. Refused if its value is outside them, now or when its claims are released. */
   record SetBounds(Key key, long low, long high, boolean blind) implements Operation {
+    /** Throws {@link IllegalArgumentException} if {@code low} is above {@code high}. */
     public SetBounds {
       if (low > high) {
         throw new IllegalArgumentException(
@@ -242,6 +201,89 @@ public sealed interface Operation {
     @Override
     public SetBounds asBlind() {
       return new SetBounds(key, low, high, true);
+    }
+  }
+
+  /** Sets the value and the tenure of a key, frees the allocations that it had, and makes new ones for {@code demands}. Whatever deletes the row frees them. The pools never count as read.
+   *
+   * <p>It is refused with a {@link PoolRefusal} if a demand is not met. It cannot be a step of a {@link ConditionalTransaction}. */
+  record Allocate(Key key, Value value, Tenure tenure, List<Demand> demands, boolean blind) implements Operation {
+    /** Throws {@link IllegalArgumentException} beyond {@link Demand#PER_ROW_MAX} allocations. */
+    public Allocate {
+      demands = checked(demands);
+    }
+
+    @Override
+    public Allocate asBlind() {
+      return new Allocate(key, value, tenure, demands, true);
+    }
+  }
+
+  /** Replaces the allocations that a row has from the range {@code pools}, such as those of machines. Without demands, it only frees them. The row keeps its value, its lease, its deadline and its other allocations, which need no right.
+   *
+   * <p>A candidate outside the range makes the transaction invalid. A missing row is refused with {@link RefusalReason.GuardFailed}. It cannot be a step of a {@link ConditionalTransaction}. */
+  record Reallocate(Key key, KeyRange pools, List<Demand> demands, boolean blind) implements Operation {
+    /** Throws {@link IllegalArgumentException} beyond {@link Demand#PER_ROW_MAX} allocations. */
+    public Reallocate {
+      demands = checked(demands);
+    }
+
+    @Override
+    public Reallocate asBlind() {
+      return new Reallocate(key, pools, demands, true);
+    }
+  }
+
+  /** Makes an open resource pool; refused if the key exists. */
+  record CreatePool(Key key, Amounts capacity, boolean blind) implements Operation {
+    @Override
+    public CreatePool asBlind() {
+      return new CreatePool(key, capacity, true);
+    }
+  }
+
+  /** Replaces the capacity of a pool in all dimensions; refused if it lowers one below its use. */
+  record ResizePool(Key key, Amounts capacity, boolean blind) implements Operation {
+    @Override
+    public ResizePool asBlind() {
+      return new ResizePool(key, capacity, true);
+    }
+  }
+
+  /** Sets the capacity of a pool in one dimension, even below its use. Existing allocations stay, and new ones are refused until they fit. */
+  record SetCapacity(Key key, String dimension, long capacity) implements Operation {
+    /** Throws {@link IllegalArgumentException} for what {@link Amounts} does not allow. */
+    public SetCapacity {
+      Amounts.check(dimension, capacity);
+    }
+
+    @Override
+    public SetCapacity asBlind() {
+      return this;
+    }
+  }
+
+  /** Makes a pool refuse new allocations. Existing allocations stay. */
+  record ClosePool(Key key, boolean blind) implements Operation {
+    @Override
+    public ClosePool asBlind() {
+      return new ClosePool(key, true);
+    }
+  }
+
+  /** Makes a closed pool accept new allocations again. */
+  record OpenPool(Key key, boolean blind) implements Operation {
+    @Override
+    public OpenPool asBlind() {
+      return new OpenPool(key, true);
+    }
+  }
+
+  /** Deletes the rows in the range {@code rows} that hold an allocation of the pool {@code key}, which frees all their allocations. A missing pool has no holders. It has the limits of {@link DeleteRange}, and needs the right to write {@code rows}. */
+  record DeleteHolders(Key key, KeyRange rows) implements Operation {
+    @Override
+    public DeleteHolders asBlind() {
+      return this;
     }
   }
 }

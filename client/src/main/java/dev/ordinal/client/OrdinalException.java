@@ -1,8 +1,6 @@
 package dev.ordinal.client;
 
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,60 +12,29 @@ public final class OrdinalException extends StoreException {
 
   private final Kind kind;
   private final transient @Nullable RetainedRange retained;
-  private transient @Nullable HistoryId newHistory;
+  private final transient @Nullable HistoryId newHistory;
 
-  OrdinalException(Kind kind, String message) {
-    super(message);
-    this.kind = kind;
-    this.retained = null;
+  /** An exception without a cause. */
+  public OrdinalException(Kind kind, String message) {
+    this(kind, message, null);
   }
 
-  OrdinalException(Kind kind, String message, Throwable cause) {
+  /** An exception that {@code cause} led to. */
+  public OrdinalException(Kind kind, String message, @Nullable Throwable cause) {
     super(message, cause);
     this.kind = kind;
     this.retained = null;
+    this.newHistory = null;
   }
 
-  /** An order ID that is outside of {@code retained}, as far as that is known. */
-  OrdinalException(String message, @Nullable RetainedRange retained) {
+  OrdinalException(String message, @Nullable RetainedRange retained, @Nullable HistoryId newHistory) {
     super(message);
     this.kind = Kind.OUT_OF_RANGE;
     this.retained = retained;
+    this.newHistory = newHistory;
   }
 
-  /** The store has the history {@code present}, and the caller's order IDs are of {@code known}. */
-  static OrdinalException historyChanged(
-      HistoryId known, HistoryId present, @Nullable RetainedRange retained) {
-    OrdinalException changed =
-        new OrdinalException(
-            ("the store has a new history: the history is %s and was %s. It was restored from a"
-                    + " backup, recovered or replaced, so transactions may have been lost")
-                .formatted(present, known),
-            retained);
-    changed.newHistory = present;
-    return changed;
-  }
-
-  /** Ends a wait, and sets the thread's interrupt flag again. */
-  static OrdinalException interrupted(InterruptedException cause) {
-    Thread.currentThread().interrupt();
-    return new OrdinalException(Kind.TIMED_OUT, "interrupted while waiting", cause);
-  }
-
-  /** Unwraps the failure of one of this client's futures. */
-  static OrdinalException of(Throwable failure) {
-    if (failure instanceof OrdinalException known) {
-      return known;
-    }
-    boolean isWrapper =
-        failure instanceof CompletionException || failure instanceof ExecutionException;
-    Throwable cause = failure.getCause();
-    if (isWrapper && cause != null) {
-      return of(cause);
-    }
-    return new OrdinalException(Kind.OTHER, String.valueOf(failure), failure);
-  }
-
+  /** What has failed, which determines the remedy. */
   public Kind kind() {
     return kind;
   }

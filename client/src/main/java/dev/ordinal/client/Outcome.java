@@ -1,20 +1,18 @@
 package dev.ordinal.client;
 
+import com.google.common.collect.ImmutableMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * The outcome of a transaction. On Java 21 and later a {@code switch} over it needs no default; on
- * Java 17 {@link #match} does the same.
+ * The outcome of a transaction, for an exhaustive {@code switch}.
  *
  * <p>Only {@link Committed} took effect. {@link Unknown} may have, or may still. All others did not
  * and will not.
  */
 public sealed interface Outcome {
-  /** Calls the case's own method, and returns what it returns. */
-  <R> R match(Cases<R> cases);
-
+  /** Whether it is {@link Committed}. */
   default boolean isCommitted() {
     return this instanceof Committed;
   }
@@ -31,41 +29,40 @@ public sealed interface Outcome {
     throw new NotCommittedException(this);
   }
 
-  /** The details, if a pool made the store refuse the entry {@code group} of {@code groups()}. */
+  /**
+   * The reason, if a pool made the store refuse a group. A simple transaction has only group 0.
+   *
+   * @param group an index into {@link Committed#groups} or {@link Refused#groups}
+   */
   default Optional<PoolRefusal> poolRefusal(int group) {
-    return poolDiagnosis(group).map(PoolDiagnosis::refusal);
+    GroupOutcome outcome =
+        switch (this) {
+          case Committed committed when !committed.groups().isEmpty() -> committed.groups().get(group);
+          case Refused refused -> refused.groups().get(group);
+          default -> null;
+        };
+    return outcome instanceof Refusal(PoolRefusal pool, _) ? Optional.of(pool) : Optional.empty();
   }
 
-  /** As {@link #poolRefusal}, with the row, the demand and the store's explanation. */
-  default Optional<PoolDiagnosis> poolDiagnosis(int group) {
-    return Optional.empty();
-  }
-
-  /** It took effect at {@code order}; {@code groups} in the order of the transaction's. */
-  record Committed(OrderId order, List<GroupOutcome> groups) implements Outcome {
+  /**
+   * It took effect at {@code order}.
+   *
+   * @param groups in the order of the transaction's groups. A {@link Policy} may allow refused ones
+   * @param placements for each row that an accepted group has allocated for, the pool of each
+   *     allocation
+   */
+  record Committed(OrderId order, List<GroupOutcome> groups, Map<Key, List<Key>> placements)
+      implements Outcome {
+    /** Copies the collections. */
     public Committed {
-      groups = GroupOutcomes.copyOf(groups);
-    }
-
-    /** For each row that an accepted group has allocated for, the pool of each allocation. */
-    public Map<Key, List<Key>> placements() {
-      return groups instanceof GroupOutcomes known ? known.placements() : Map.of();
+      groups = List.copyOf(groups);
+      placements = ImmutableMap.copyOf(placements);
     }
 
     /** The pool of the first demand of {@code row}; empty if this transaction gave it none. */
     public Optional<Key> poolOf(Key row) {
-      List<Key> pools = placements().getOrDefault(row, List.of());
-      return pools.isEmpty() ? Optional.empty() : Optional.of(pools.get(0));
-    }
-
-    @Override
-    public Optional<PoolDiagnosis> poolDiagnosis(int group) {
-      return GroupOutcomes.poolDiagnosis(groups, group);
-    }
-
-    @Override
-    public <R> R match(Cases<R> cases) {
-      return cases.committed(this);
+      List<Key> pools = placements.getOrDefault(row, List.of());
+      return pools.isEmpty() ? Optional.empty() : Optional.of(pools.getFirst());
     }
   }
 
@@ -77,20 +74,14 @@ public sealed interface Outcome {
    * @param currentOrder the last order ID when it was validated
    */
   record Refused(List<GroupOutcome> groups, OrderId currentOrder) implements Outcome {
+    /** Copies the list. */
     public Refused {
-      groups = GroupOutcomes.copyOf(groups);
+      groups = List.copyOf(groups);
     }
 
-    @Override
-    public Optional<PoolDiagnosis> poolDiagnosis(int group) {
-      return GroupOutcomes.poolDiagnosis(groups, group);
-    }
-
+    /** An entry for each refused group. */
     public List<Refusal> refusals() {
-      return groups.stream()
-          .filter(GroupOutcome.Refused.class::isInstance)
-          .map(group -> ((GroupOutcome.Refused) group).refusal())
-          .toList();
+      return groups.stream().filter(Refusal.class::isInstance).map(Refusal.class::cast).toList();
     }
 
     /** Whether a read is stale, so that a retry with new reads can succeed. */
@@ -100,67 +91,52 @@ public sealed interface Outcome {
 
     /** The highest order ID that it conflicts with. A retry must read at this one or later. */
     public OrderId beatenAt() {
-      return refusals().stream().map(Refusal::order).reduce(OrderId.NONE, OrderId::max);
-    }
-
-    @Override
-    public <R> R match(Cases<R> cases) {
-      return cases.refused(this);
+      OrderId highest = OrderId.NONE;
+      for (GroupOutcome group : groups) {
+        if (group instanceof Refusal(RefusalReason.Conflict conflict, _)) {
+          highest = highest.max(conflict.order());
+        }
+      }
+      return highest;
     }
   }
 
   /**
    * Its snapshot is older than {@code horizon}, the oldest that can still be validated. Read again.
    */
-  record TooOld(OrderId horizon, OrderId currentOrder) implements Outcome {
-    @Override
-    public <R> R match(Cases<R> cases) {
-      return cases.tooOld(this);
-    }
-  }
+  record TooOld(OrderId horizon, OrderId currentOrder) implements Outcome {}
 
   /** Its snapshot lies beyond the last order ID, or belongs to another history than the store's. */
-  record OutOfRange(OrderId currentOrder, HistoryId history) implements Outcome {
-    @Override
-    public <R> R match(Cases<R> cases) {
-      return cases.outOfRange(this);
-    }
-  }
+  record OutOfRange(OrderId currentOrder, HistoryId history) implements Outcome {}
 
-  /** It breaks a rule or a limit, and was not validated. */
-  record Invalid(String reason) implements Outcome {
-    @Override
-    public <R> R match(Cases<R> cases) {
-      return cases.invalid(this);
-    }
-  }
+  /** It breaks a rule or a limit, or its caller lacks a right. It was not validated. */
+  record Invalid(String reason) implements Outcome {}
 
   /**
-   * It never entered the store's log: there was no leader or too much load until its deadline, the
-   * store is full, or the client was closed.
+   * It never entered the store's log.
+   *
+   * @param reason for people; its wording may change
    */
-  record NotAccepted(String reason) implements Outcome {
-    /**
-     * A released record cannot get another component, so the reason of a full store begins with
-     * this marker. The client sets it from the store's error code, whatever the store's text is.
-     */
-    private static final String STORE_FULL = "the store is full";
-
-    static NotAccepted storeFull(String text) {
-      return new NotAccepted(text.startsWith(STORE_FULL) ? text : STORE_FULL + ": " + text);
+  record NotAccepted(Cause cause, String reason) implements Outcome {
+    /** What kept a transaction out, which determines the remedy. */
+    public enum Cause {
+      /** There was no leader, or too much load, until its deadline. Try again later. */
+      UNAVAILABLE,
+      /** The client has {@link ClientBuilder#outstandingMax} transactions. Wait for some. */
+      TOO_MANY_PENDING,
+      /** The store has reached its quota. An operator must free space, as the reason says. */
+      STORE_FULL,
+      /** The store gives this client no session, for example because it has no rights. */
+      NO_SESSION,
+      /** It is {@link Transaction#afterPrevious}, but did not directly follow that one. */
+      CHAIN_BROKEN,
+      /** The client was closed. */
+      CLOSED
     }
 
-    /**
-     * Whether the store has reached its quota. Sending the transaction again helps only after an
-     * operator has freed space; {@link #reason} says how.
-     */
+    /** Whether the cause is {@link Cause#STORE_FULL}. */
     public boolean isStoreFull() {
-      return reason.startsWith(STORE_FULL);
-    }
-
-    @Override
-    public <R> R match(Cases<R> cases) {
-      return cases.notAccepted(this);
+      return cause == Cause.STORE_FULL;
     }
   }
 
@@ -168,34 +144,8 @@ public sealed interface Outcome {
    * It was sent, and no answer is known: it may have taken effect, or may still. Ask with {@link
    * OrdinalClient#queryOutcome}, or read and decide; do not simply commit it again.
    *
-   * @param session 0 if it was sent without a session, then nobody can tell
+   * @param transaction the ID to ask for. Empty if it had no session, or the wait was interrupted
+   * @param reason for people; its wording may change
    */
-  record Unknown(long session, long sequence, String reason) implements Outcome {
-    /** The ID for {@link OrdinalClient#queryOutcome}; empty if it had no session. */
-    public Optional<TransactionId> transaction() {
-      return session == 0 ? Optional.empty() : Optional.of(new TransactionId(session, sequence));
-    }
-
-    @Override
-    public <R> R match(Cases<R> cases) {
-      return cases.unknown(this);
-    }
-  }
-
-  /** One method for each outcome. */
-  interface Cases<R> {
-    R committed(Committed outcome);
-
-    R refused(Refused outcome);
-
-    R tooOld(TooOld outcome);
-
-    R outOfRange(OutOfRange outcome);
-
-    R invalid(Invalid outcome);
-
-    R notAccepted(NotAccepted outcome);
-
-    R unknown(Unknown outcome);
-  }
+  record Unknown(Optional<TransactionId> transaction, String reason) implements Outcome {}
 }

@@ -1,5 +1,6 @@
 package dev.ordinal.client;
 
+import dev.ordinal.client.internal.placer.Task;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -22,8 +23,8 @@ public final class PlacementRequest {
   private static final class Options {
     Predicate<Key> filter = machine -> true;
     @Nullable ToDoubleBiFunction<Key, Pool> ranking;
-    List<AllocationRequest> sharedDemands = List.of();
-    List<Function<Key, ? extends AllocationRequest>> localDemands = List.of();
+    List<Demand> sharedDemands = List.of();
+    List<Function<Key, Demand>> localDemands = List.of();
     List<Guard> guards = List.of();
     List<Operation> writes = List.of();
     Tenure tenure = Tenure.forever();
@@ -55,12 +56,12 @@ public final class PlacementRequest {
   }
 
   /** Adds a demand that is the same on every machine, such as that for a quota. */
-  public PlacementRequest also(AllocationRequest demand) {
+  public PlacementRequest also(Demand demand) {
     return with(next -> next.sharedDemands = plus(next.sharedDemands, demand));
   }
 
   /** Adds a demand that depends on the machine's key, such as that for a GPU or a port. */
-  public PlacementRequest alsoOnMachine(Function<Key, ? extends AllocationRequest> demand) {
+  public PlacementRequest alsoOnMachine(Function<Key, Demand> demand) {
     return with(next -> next.localDemands = plus(next.localDemands, demand));
   }
 
@@ -115,62 +116,8 @@ public final class PlacementRequest {
     return size;
   }
 
-  Value value() {
-    return value;
-  }
-
-  boolean allows(Key machine) {
-    return options.filter.test(machine);
-  }
-
-  @Nullable ToDoubleBiFunction<Key, Pool> ranking() {
-    return options.ranking;
-  }
-
-  List<Guard> guards() {
-    return options.guards;
-  }
-
-  List<Operation> writes() {
-    return options.writes;
-  }
-
-  Tenure tenure() {
-    return options.tenure;
-  }
-
-  boolean hasLocalDemands() {
-    return !options.localDemands.isEmpty();
-  }
-
-  List<AllocationRequest> localDemands(Key machine) {
-    return options.localDemands.stream()
-        .<AllocationRequest>map(demand -> demand.apply(machine))
-        .toList();
-  }
-
-  List<AllocationRequest> localNames(Key machine) {
-    return localDemands(machine).stream().filter(AllocationRequest::isExclusive).toList();
-  }
-
-  List<AllocationRequest> sharedDemands() {
-    return options.sharedDemands;
-  }
-
-  /** {@code onMachine}, then the shared demands, and then those for its first candidate. */
-  AllocationRequest[] demands(AllocationRequest onMachine) {
-    List<AllocationRequest> all = new ArrayList<>();
-    all.add(onMachine);
-    all.addAll(options.sharedDemands);
-    if (hasLocalDemands()) {
-      all.addAll(localDemands(onMachine.pools().get(0)));
-    }
-    return all.toArray(new AllocationRequest[0]);
-  }
-
-  /** Whether that index of the {@link #demands} is one of a demand that depends on the machine. */
-  boolean isLocalDemand(int index) {
-    return index > options.sharedDemands.size();
+  Task task() {
+    return new Task(key, value, size, options.filter, options.ranking, options.sharedDemands, options.localDemands, options.guards, options.writes, options.tenure);
   }
 
   @Override

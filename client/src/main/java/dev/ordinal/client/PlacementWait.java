@@ -1,6 +1,7 @@
 package dev.ordinal.client;
 
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** How a {@link Placer} waits for capacity. Immutable. */
@@ -34,7 +35,7 @@ public final class PlacementWait {
   /**
    * A copy that reserves the machines that are closest to fitting, so that no scheduler can
    * overtake the task there. It still takes other machines if they become free first. While all
-   * suitable machines are reserved, it waits for its turn. It needs feature level 0.9.
+   * suitable machines are reserved, it waits for its turn. 
    *
    * <p>The reservation is a row whose key is {@code prefix} followed by the task's key. It also
    * holds the task's further demands, which must be free, such as a quota or a port. It ends about
@@ -46,19 +47,17 @@ public final class PlacementWait {
     if (time.isZero()) {
       throw new IllegalStateException("a reservation needs time; start with PlacementWait.upTo");
     }
-    if (prefix.bytes().isEmpty()) {
-      throw new IllegalArgumentException("the prefix is empty; give one such as 'reservation/'");
-    }
     return new PlacementWait(time, prefix);
   }
 
-  Duration time() {
+  /** The longest wait. */
+  public Duration time() {
     return time;
   }
 
-  /** The prefix of reservations; null if it makes none. */
-  @Nullable Key reservations() {
-    return reservations;
+  /** The prefix of its reservations, if it is {@link #reserving}. */
+  public Optional<Key> reservations() {
+    return Optional.ofNullable(reservations);
   }
 
   @Override

@@ -1,11 +1,9 @@
 package dev.ordinal.client;
 
-import dev.ordinal.common.Internal;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -26,56 +24,14 @@ public interface Snapshot extends ReadView {
    *
    * @throws IllegalArgumentException if {@code pageRows} is less than 1
    */
-  default Stream<Row> scan(KeyRange range, int pageRows) {
-    return scan(range);
-  }
+  Stream<Row> scan(KeyRange range, int pageRows);
 
   /** Counts the keys of a range. It fetches no values. */
-  @Internal
-  default long count(KeyRange range) {
-    return scan(range).count();
-  }
+  long count(KeyRange range);
 
   /** {@link #get} without waiting; completes on the client's own thread. */
   default CompletableFuture<Optional<Row>> getAsync(Key key) {
     return getAllAsync(List.of(key)).thenApply(rows -> Optional.ofNullable(rows.get(key)));
-  }
-
-  /**
-   * The row of a key with its creation order ID and write count. The default implementation reports
-   * the visible version as the first.
-   */
-  default Optional<KeyInfo> info(Key key) {
-    return get(key).map(row -> new KeyInfo(row, row.modifiedAt(), 1));
-  }
-
-  /** {@link #info} without waiting; completes on the client's own thread. */
-  default CompletableFuture<Optional<KeyInfo>> infoAsync(Key key) {
-    return getAsync(key)
-        .thenApply(found -> found.map(row -> new KeyInfo(row, row.modifiedAt(), 1)));
-  }
-
-  /**
-   * The ID of the lease that the key's version was written with, negative for a time to live. Empty
-   * if the key is missing, has no lease, or was last written before feature level 0.3.
-   */
-  default OptionalLong leaseOf(Key key) {
-    throw new UnsupportedOperationException("this snapshot does not know the leases of keys");
-  }
-
-  /** {@link #leaseOf} without waiting; completes on the client's own thread. */
-  default CompletableFuture<OptionalLong> leaseOfAsync(Key key) {
-    throw new UnsupportedOperationException("this snapshot does not know the leases of keys");
-  }
-
-  /** As {@link #scan(KeyRange)}, with the lease of each row. */
-  default Stream<LeasedRow> scanWithLeases(KeyRange range) {
-    throw new UnsupportedOperationException("this snapshot does not know the leases of keys");
-  }
-
-  /** As {@link #getAll}, with the lease of each row. */
-  default Map<Key, LeasedRow> getAllWithLeases(Collection<Key> keys) {
-    throw new UnsupportedOperationException("this snapshot does not know the leases of keys");
   }
 
   /** {@link #getAll} without waiting; completes on the client's own thread. */

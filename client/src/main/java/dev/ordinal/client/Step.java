@@ -1,6 +1,7 @@
 package dev.ordinal.client;
 
 import com.google.protobuf.TextFormat;
+import dev.ordinal.client.internal.wire.OperationCodec;
 import dev.ordinal.proto.store.v1.Forever;
 import dev.ordinal.proto.store.v1.Update;
 import java.util.Arrays;
@@ -54,12 +55,10 @@ public sealed class Step permits Step.Branch {
    */
   public static Step setTenure(Key key, Tenure tenure) {
     Update.Builder update = Update.newBuilder().setKey(key.bytes());
-    if (tenure instanceof Tenure.Leased leased) {
-      update.setLease(leased.lease());
-    } else if (tenure instanceof Tenure.Limited limited) {
-      update.setTtlMillis(limited.ttlMillis());
-    } else {
-      update.setForever(Forever.getDefaultInstance());
+    switch (tenure) {
+      case Tenure.Forever _ -> update.setForever(Forever.getDefaultInstance());
+      case Tenure.Leased(long lease) -> update.setLease(lease);
+      case Tenure.Limited(long millis) -> update.setTtlMillis(millis);
     }
     return new Step(builder().setUpdate(update));
   }

@@ -1,5 +1,7 @@
 package dev.ordinal.client;
 
+import org.jspecify.annotations.Nullable;
+
 /** The base class of the exceptions that report a failed request to the store. */
 public abstract sealed class StoreException extends RuntimeException
     permits NotCommittedException, OrdinalException {
@@ -9,7 +11,7 @@ public abstract sealed class StoreException extends RuntimeException
     super(message);
   }
 
-  StoreException(String message, Throwable cause) {
+  StoreException(String message, @Nullable Throwable cause) {
     super(message, cause);
   }
 }

@@ -1,6 +1,6 @@
 package dev.ordinal.client;
 
-import java.util.function.Consumer;
+import dev.ordinal.client.internal.loop.Callbacks;
 
 /** A running {@link OrdinalClient#subscribe}; reconnects by itself until it is closed. */
 public interface Subscription extends AutoCloseable {
@@ -12,14 +12,10 @@ public interface Subscription extends AutoCloseable {
    * Receives the records of a subscription in order and without gaps. Calls come one at a time, on
    * the subscription's own thread. If a call throws, the same record is delivered again.
    */
-  interface Handler extends Consumer<JournalRecord> {
-    /**
-     * Receives a record with its time and its caller. The subscription calls this method, which
-     * passes the record to {@link #accept} unless it is overridden.
-     */
-    default void onRecord(JournalRecord record, RecordStamp stamp) {
-      accept(record);
-    }
+  interface Handler {
+    /** Receives the next record. */
+    void accept(JournalRecord record);
+
 
     /** Everything through {@code order} that matches was delivered. */
     default void onProgress(OrderId order) {}
@@ -38,17 +34,6 @@ public interface Subscription extends AutoCloseable {
      */
     default void onEnd(OrdinalException cause) {
       Callbacks.unhandledEnd(cause);
-    }
-  }
-
-  /** A {@link Handler} for programs that need the time or the caller of each record. */
-  interface StampedHandler extends Handler {
-    @Override
-    void onRecord(JournalRecord record, RecordStamp stamp);
-
-    @Override
-    default void accept(JournalRecord record) {
-      onRecord(record, RecordStamp.NONE);
     }
   }
 }

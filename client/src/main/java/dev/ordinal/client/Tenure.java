@@ -1,11 +1,13 @@
 package dev.ordinal.client;
 
+import dev.ordinal.client.internal.wire.LeaseTimes;
 import java.time.Duration;
 
 /** The lifetime of a value that is put, unless its key is written or deleted earlier. */
 public sealed interface Tenure {
+  /** The value never expires. */
   static Tenure forever() {
-    return Forever.INSTANCE;
+    return new Forever();
   }
 
   /** Until {@code lease} ends; the put is refused if it has ended. */
@@ -19,9 +21,7 @@ public sealed interface Tenure {
   }
 
   /** Until the key is written again or deleted. */
-  enum Forever implements Tenure {
-    INSTANCE
-  }
+  record Forever() implements Tenure {}
 
   /** Until the lease with this ID ends. */
   record Leased(long lease) implements Tenure {}

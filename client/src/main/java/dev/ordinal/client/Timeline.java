@@ -4,8 +4,7 @@ import java.time.Instant;
 
 /**
  * Translates between order IDs and wall-clock times, within the retained history. Each method is
- * one call to a replica, which needs any right. It throws {@link OrdinalException} if that fails,
- * and always on a store of version 0.2 or older.
+ * one call to a replica, which needs any right. It throws {@link OrdinalException} if that fails.
  */
 public interface Timeline {
   /** The oldest and the latest moment that can be read at. */

@@ -21,7 +21,7 @@
  *     client.commit(
  *         Transaction.blind().require(Guard.absent(owner)).put(owner, Value.of("me")).build());
  * if (outcome instanceof Outcome.Refused refused) {
- *   refused.refusals().forEach(refusal -> System.out.println(refusal.reason()));
+ *   refused.refusals().forEach(refusal -> IO.println(refusal));
  * }
  * }</pre>
  *
@@ -37,7 +37,7 @@
  * Outcome placed =
  *     client.commit(
  *         Transaction.blind().allocate(task, Value.of("web"), Demand.of(size, n1, n2)).build());
- * System.out.println(placed.orThrow().poolOf(task));
+ * IO.println(placed.orThrow().poolOf(task));
  * }</pre>
  *
  * <p><b>Read, decide, commit.</b> {@link dev.ordinal.client.OrdinalClient#transact} records what
@@ -82,7 +82,7 @@
  * number, so the store applies the transaction at most once. {@link
  * dev.ordinal.client.OrdinalClient#queryOutcome} looks the outcome up later.
  *
- * <p>The implementation is in this package too, so that it can be package-private.
+ * <p><b>Operate.</b> {@link dev.ordinal.client.admin} has the calls for members, retention and access rules.
  */
 @NullMarked
 package dev.ordinal.client;

@@ -3,6 +3,7 @@ package dev.ordinal.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.ordinal.client.internal.wire.PoolText;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,16 +51,16 @@ class AmountsTest {
   @Test
   void aDimensionMayBeNamedLikeTheRestOfAPool() {
     Pool pool =
-        PoolText.parse(Utf8.of("a.com/gpu=1/8 allocations=2/3 closed=0/1 allocations=7 closed"));
+        PoolText.parse(Value.of("a.com/gpu=1/8 allocations=2/3 closed=0/1 allocations=7 closed"));
 
     assertThat(pool.free()).hasToString("a.com/gpu=7 allocations=1 closed=1");
     assertThat(pool.allocations()).isEqualTo(7);
     assertThat(pool.fits(Amounts.NONE)).isFalse();
-    assertThat(PoolText.parse(Utf8.of("allocations=0")).fits(Amounts.NONE)).isTrue();
-    assertThat(PoolText.parse(Utf8.of("allocations=1/5 allocations=2")).allocations()).isEqualTo(2);
+    assertThat(PoolText.parse(Value.of("allocations=0")).fits(Amounts.NONE)).isTrue();
+    assertThat(PoolText.parse(Value.of("allocations=1/5 allocations=2")).allocations()).isEqualTo(2);
     for (int i = 0; i < 40; i++) {
       String name = "kind" + i % 20;
-      assertThat(PoolText.parse(Utf8.of(name + "=1/5 allocations=1")).free())
+      assertThat(PoolText.parse(Value.of(name + "=1/5 allocations=1")).free())
           .hasToString(name + "=4");
     }
   }

@@ -4,6 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordinal.client.admin.MemberChange;
+import dev.ordinal.client.internal.call.Calls;
+import dev.ordinal.client.internal.call.ClientSettings;
+import dev.ordinal.client.internal.call.Replicas;
+import dev.ordinal.client.internal.commit.Committer;
+import dev.ordinal.client.internal.loop.ClientLoop;
+import dev.ordinal.client.internal.loop.NettyTransport;
 import dev.ordinal.proto.store.v1.StoreGrpc;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -78,15 +85,15 @@ class ClosingIT {
         call("leaseFor", client -> client.leaseFor(Duration.ofSeconds(9))),
         call("leaseAsync", client -> client.leaseAsync(Duration.ofSeconds(9)).join()),
         call("queryOutcome", client -> client.queryOutcome(new TransactionId(1, 1))),
-        call("status", client -> client.status(client.addresses().get(0))),
-        call("retention status", client -> client.retention().status()),
-        call("retention change", client -> client.retention().release("hold")),
-        call("members", client -> client.membership().list()),
-        call("change of members", client -> client.membership().change(new MemberChange.Remove(3))),
+        call("status", client -> client.admin().status(client.addresses().get(0))),
+        call("retention status", client -> client.admin().retention().status()),
+        call("retention change", client -> client.admin().retention().release("hold")),
+        call("members", client -> client.admin().membership().list()),
+        call("change of members", client -> client.admin().membership().change(new MemberChange.Remove(3))),
         call(
             "change of leaders",
             client -> {
-              client.membership().transferLeadership(2);
+              client.admin().membership().transferLeadership(2);
               return client;
             }));
   }
@@ -151,7 +158,7 @@ class ClosingIT {
     busy.close();
     assertThat(last)
         .allSatisfy(each ->
-            assertThat(each.join()).isEqualTo(new Outcome.NotAccepted("the client is closed")));
+            assertThat(each.join()).isEqualTo(new Outcome.NotAccepted(Outcome.NotAccepted.Cause.CLOSED, "the client is closed")));
   }
 
   /** Some of them are found by the loop in its last moments. */
@@ -164,8 +171,8 @@ class ClosingIT {
     Committer committer = new Committer(loop, replicas, calls, settings);
     committer.end();
     List<CompletableFuture<Outcome>> late =
-        IntStream.range(0, 20_000).parallel().mapToObj(i -> committer.submit(put())).toList();
-    assertThat(late).allSatisfy(each -> assertThat(each.join()).isEqualTo(Committer.CLOSED));
+        IntStream.range(0, 20_000).parallel().mapToObj(i -> committer.submit(put().encoded(), false).future()).toList();
+    assertThat(late).allSatisfy(each -> assertThat(each.join()).isEqualTo(new Outcome.NotAccepted(Outcome.NotAccepted.Cause.CLOSED, "the client is closed")));
     loop.close();
   }
 
@@ -216,7 +223,7 @@ class ClosingIT {
 
   private void closeWhileConnecting() {
     try (OrdinalClient brief = patient(mute.address())) {
-      var unused = brief.snapshot().getAllAsync(List.of(KEY));
+      var _ = brief.snapshot().getAllAsync(List.of(KEY));
     }
   }
 

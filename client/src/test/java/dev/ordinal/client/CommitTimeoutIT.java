@@ -2,9 +2,11 @@ package dev.ordinal.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.client.internal.commit.Session;
 import dev.ordinal.proto.store.v1.NotAccepted;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -51,7 +53,7 @@ class CommitTimeoutIT {
       client.commit(put("a")).orThrow();
       first.follow(Script.always(Script.commitInSilence()));
       for (int i = 0; i < Session.WINDOW; i++) {
-        var unused = client.commitAsync(put("b"));
+        var _ = client.commitAsync(put("b"));
       }
 
       assertThat(client.commit(put("c"))).asString().doesNotContain("could be reached");
@@ -119,7 +121,7 @@ class CommitTimeoutIT {
     try (OrdinalClient client = impatient()) {
       Outcome.Unknown unknown = (Outcome.Unknown) client.commit(put("a"));
       client.commit(put("b")).orThrow();
-      assertThat(journal.acknowledgedThrough(unknown.session())).isZero();
+      assertThat(journal.acknowledgedThrough(unknown.transaction().orElseThrow().session())).isZero();
     }
     assertThat(journal.sessionsOpened()).isEqualTo(2);
   }
@@ -141,9 +143,9 @@ class CommitTimeoutIT {
       Outcome.Unknown unknown = (Outcome.Unknown) outcome;
       TransactionId id = unknown.transaction().orElseThrow();
       assertThat(client.queryOutcome(id))
-          .contains(new Outcome.Committed(OrderId.of(1), List.of(new GroupOutcome.Accepted(0))));
+          .contains(new Outcome.Committed(OrderId.of(1), List.of(new GroupOutcome.Accepted(0)), Map.of()));
       assertThat(client.queryOutcomeAsync(id).join())
-          .contains(new Outcome.Committed(OrderId.of(1), List.of(new GroupOutcome.Accepted(0))));
+          .contains(new Outcome.Committed(OrderId.of(1), List.of(new GroupOutcome.Accepted(0)), Map.of()));
     }
   }
 
@@ -156,7 +158,7 @@ class CommitTimeoutIT {
         client.commit(put("k" + i)).orThrow();
       }
       assertThat(passedOver.join())
-          .isEqualTo(new Outcome.Committed(OrderId.of(1), List.of(new GroupOutcome.Accepted(0))));
+          .isEqualTo(new Outcome.Committed(OrderId.of(1), List.of(new GroupOutcome.Accepted(0)), Map.of()));
     }
     assertThat(journal.puts()).doesNotHaveDuplicates();
   }

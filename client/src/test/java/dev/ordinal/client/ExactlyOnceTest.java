@@ -3,6 +3,8 @@ package dev.ordinal.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.rpc.ErrorInfo;
+import dev.ordinal.client.internal.call.Replicas;
+import dev.ordinal.client.internal.loop.ClientLoop;
 import dev.ordinal.proto.store.v1.TaggedTransaction;
 import io.grpc.Status;
 import java.io.IOException;
@@ -11,6 +13,7 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -119,7 +122,8 @@ class ExactlyOnceTest {
   void aReplyThatComesTwiceCountsOnce() {
     first.follow(Script.first(Script.answerTwice()));
     try (OrdinalClient client = client()) {
-      assertThat(client.commit(put("a"))).isEqualTo(client.commit(put("b")).match(olderBy(1)));
+      long order = client.commit(put("a")).orThrow().order().value();
+      assertThat(client.commit(put("b"))).isEqualTo(committedAt(order + 1));
     }
     assertThat(journal.puts()).containsExactly("a", "b");
   }
@@ -292,10 +296,6 @@ class ExactlyOnceTest {
   }
 
   private static Outcome.Committed committedAt(long order) {
-    return new Outcome.Committed(OrderId.of(order), List.of(new GroupOutcome.Accepted(0)));
-  }
-
-  private static Outcome.Cases<Outcome> olderBy(long orders) {
-    return new CommittedOnly(committed -> committedAt(committed.order().value() - orders));
+    return new Outcome.Committed(OrderId.of(order), List.of(new GroupOutcome.Accepted(0)), Map.of());
   }
 }

@@ -3,6 +3,9 @@ package dev.ordinal.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordinal.client.internal.call.Replicas;
+import dev.ordinal.client.internal.commit.Committer;
+import dev.ordinal.client.internal.commit.Session;
 import dev.ordinal.proto.store.v1.CommitFrame;
 import java.time.Duration;
 import java.util.List;

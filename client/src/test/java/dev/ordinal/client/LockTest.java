@@ -119,7 +119,7 @@ class LockTest {
     Thread waiter = Thread.currentThread();
     Script.Step commitAndInterrupt =
         (journal, transaction, answers) -> {
-          boolean unused = Script.commitAndDrop().act(journal, transaction, answers);
+          boolean _ = Script.commitAndDrop().act(journal, transaction, answers);
           waiter.interrupt();
           return false;
         };

@@ -30,8 +30,8 @@ import java.util.TreeSet;
  * conflicts on keys that were read or are put. Keeps the contract of sessions: a recorded sequence
  * is answered, an acknowledged one forgotten.
  */
-final class ModelJournal {
-  static final long HISTORY = 77;
+public final class ModelJournal {
+  public static final long HISTORY = 77;
 
   private static final int PAGE_ROWS = 2;
 
@@ -208,7 +208,7 @@ final class ModelJournal {
   }
 
   /** Pages of {@value #PAGE_ROWS} rows; only the present state can be read. */
-  synchronized ReadReply read(ReadRequest request) {
+  public synchronized ReadReply read(ReadRequest request) {
     ReadReply.Builder reply = ReadReply.newBuilder().setHistory(HISTORY);
     reply.setOrder(request.hasAt() ? request.getAt() : order);
     if (!request.hasRange()) {

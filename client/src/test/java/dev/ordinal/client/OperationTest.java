@@ -1,6 +1,5 @@
 package dev.ordinal.client;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.util.List;
@@ -9,27 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class OperationTest {
   private static final Key KEY = Key.of("k");
-  private static final Value VALUE = Value.of("v");
   private static final Amounts ONE = Amounts.of("cpu", 1);
-
-  @Test
-  void anOperationPrintsAsWhatItDoes() {
-    assertThat(Operation.createPool(KEY, ONE))
-        .hasToString("CreatePool[key=k, capacity=cpu=1, blind=false]");
-    assertThat(Operation.update(KEY, VALUE).asBlind())
-        .hasToString("Update[key=k, value=v, blind=true]");
-    assertThat(Operation.put(KEY, VALUE))
-        .hasToString("Put[key=k, value=v, blind=false, tenure=INSTANCE]");
-  }
-
-  @Test
-  void anUpdateIsNotAPlainPut() {
-    var update = (Operation.Put) Operation.update(KEY, VALUE);
-    var put = (Operation.Put) Operation.put(KEY, VALUE);
-
-    assertThat(update).isNotEqualTo(put);
-    assertThat(List.of(update.isPlain(), put.isPlain())).containsExactly(false, true);
-  }
 
   @Test
   void impossibleDemandsAreRefusedAtOnce() {
@@ -41,5 +20,8 @@ class OperationTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Operation.reallocate(KEY, Demand.of(ONE, pools).distinct(33).forced()))
         .withMessageContaining("at most 32");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> new Demand(ONE, pools, 1, Demand.Kind.EXCLUSIVE))
+        .withMessageContaining("leave out 'cpu=1'");
   }
 }

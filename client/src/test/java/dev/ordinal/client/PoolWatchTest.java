@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import dev.ordinal.client.internal.wire.PoolText;
+import dev.ordinal.client.internal.wire.Utf8;
 import dev.ordinal.proto.store.v1.Effect;
 import dev.ordinal.proto.store.v1.PoolDefinition;
 import dev.ordinal.proto.store.v1.PoolUpdate;
@@ -70,7 +72,7 @@ class PoolWatchTest {
   }
 
   private static Pool using(long cpu, long allocations) {
-    return PoolText.parse(Utf8.of("cpu=%d/8 allocations=%d".formatted(cpu, allocations)));
+    return PoolText.parse(Value.of("cpu=%d/8 allocations=%d".formatted(cpu, allocations)));
   }
 
   @Test
@@ -194,7 +196,7 @@ class PoolWatchTest {
   /** A wait begins on the event loop, which has run it by the end of a later read. */
   private boolean hasToWait() {
     CompletableFuture<PoolWatch.View> wait = watch.awaitOrder(OrderId.of(3));
-    var unused = client.snapshot().order();
+    var _ = client.snapshot().order();
     return wait.cancel(false);
   }
 

@@ -19,7 +19,7 @@ final class SampleTransactions {
   static Transaction build(JsonNode sample, Snapshot snapshot) {
     for (JsonNode step : sample.path("snapshot")) {
       if (!read(new SampleStep(step), snapshot)) {
-        var unused = Transaction.reading(snapshot).delete(Key.of("earlier")).build();
+        var _ = Transaction.reading(snapshot).delete(Key.of("earlier")).build();
       }
     }
     return build(sample, Transaction.reading(snapshot));
@@ -39,9 +39,9 @@ final class SampleTransactions {
   /** Returns whether the step is a read. */
   private static boolean read(SampleStep step, ReadView view) {
     if (step.verb().equals("get")) {
-      var unused = view.get(step.key());
+      var _ = view.get(step.key());
     } else if (step.verb().equals("scan")) {
-      var unused = view.scan(step.range()).count();
+      var _ = view.scan(step.range()).count();
     }
     return List.of("get", "scan").contains(step.verb());
   }
@@ -125,10 +125,10 @@ final class SampleTransactions {
     };
   }
 
-  private static AllocationRequest demand(JsonNode json) {
+  private static Demand demand(JsonNode json) {
     List<Key> pools =
         json.path("pools").valueStream().map(pool -> Key.of(pool.asString())).toList();
-    AllocationRequest demand =
+    Demand demand =
         switch (json.path("kind").asString("")) {
           case "exclusive" -> Demand.exclusive(pools);
           case "reserving" -> Demand.of(amounts(json), pools).reserving();
@@ -178,11 +178,11 @@ final class SampleTransactions {
           : Tenure.forever();
     }
 
-    AllocationRequest[] demands() {
+    Demand[] demands() {
       return json.path("demands")
           .valueStream()
           .map(SampleTransactions::demand)
-          .toArray(AllocationRequest[]::new);
+          .toArray(Demand[]::new);
     }
   }
 }

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /** The leases of a {@link ModelJournal}, which end when they are revoked and not by time. */
-final class ScriptedLeases extends LeaseGrpc.LeaseImplBase {
+public final class ScriptedLeases extends LeaseGrpc.LeaseImplBase {
   private final ModelJournal journal;
   private final AtomicInteger repeatedSigns = new AtomicInteger();
   private volatile Duration answerAfter = Duration.ZERO;
@@ -27,17 +27,17 @@ final class ScriptedLeases extends LeaseGrpc.LeaseImplBase {
   }
 
   /** Signs of life are heard at once and answered later. */
-  void answerAfter(Duration delay) {
+  public void answerAfter(Duration delay) {
     answerAfter = delay;
   }
 
   /** Ends a stream at the first request for which {@code next} returns an error. */
-  void judgeBy(Function<KeepAliveRequest, Status> next) {
+  public void judgeBy(Function<KeepAliveRequest, Status> next) {
     judge = next;
   }
 
   /** How many signs of life came on a stream that had brought one before. */
-  int repeatedSigns() {
+  public int repeatedSigns() {
     return repeatedSigns.get();
   }
 
@@ -76,7 +76,7 @@ final class ScriptedLeases extends LeaseGrpc.LeaseImplBase {
             .filter(lease -> !journal.hasLease(lease))
             .forEach(reply::addEndedLeases);
         // The call may have ended by then. The future keeps that error from a later test.
-        var unused =
+        var _ =
             CompletableFuture.runAsync(
                 () -> replies.onNext(reply.build()),
                 CompletableFuture.delayedExecutor(answerAfter.toMillis(), TimeUnit.MILLISECONDS));

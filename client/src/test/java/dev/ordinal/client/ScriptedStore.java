@@ -7,6 +7,7 @@ import dev.ordinal.proto.store.v1.CommitReply;
 import dev.ordinal.proto.store.v1.CommitReplyFrame;
 import dev.ordinal.proto.store.v1.CommitRequest;
 import dev.ordinal.proto.store.v1.Committed;
+import dev.ordinal.proto.store.v1.Heartbeat;
 import dev.ordinal.proto.store.v1.LeaderHint;
 import dev.ordinal.proto.store.v1.Member;
 import dev.ordinal.proto.store.v1.OpenSessionReply;
@@ -39,6 +40,9 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -46,7 +50,7 @@ import java.util.function.Supplier;
  * One replica's door on loopback, in front of a {@link ModelJournal} that several doors may share.
  * It does what its {@link Script} says with each transaction, and is honest about the rest.
  */
-final class ScriptedStore extends StoreGrpc.StoreImplBase implements AutoCloseable {
+public final class ScriptedStore extends StoreGrpc.StoreImplBase implements AutoCloseable {
 
   private final ModelJournal journal;
   private final ScriptedLeases leases;
@@ -57,13 +61,14 @@ final class ScriptedStore extends StoreGrpc.StoreImplBase implements AutoCloseab
   private final List<SubscribeRequest> subscriptions = new CopyOnWriteArrayList<>();
   private final List<StreamObserver<SubscribeReply>> subscribers = new CopyOnWriteArrayList<>();
   private final Queue<StatusRuntimeException> frameRefusals = new ConcurrentLinkedQueue<>();
+  private final ScheduledExecutorService heartbeats = Executors.newSingleThreadScheduledExecutor();
   private volatile Script script = Script.answerAll();
   private volatile int creditAtStart = 1_000;
   private volatile List<String> members = List.of();
   private volatile boolean denying;
   private volatile Function<ReadRequest, ReadReply> reader;
 
-  ScriptedStore(ModelJournal journal) {
+  public ScriptedStore(ModelJournal journal) {
     this.journal = journal;
     this.reader = journal::read;
     this.leases = new ScriptedLeases(journal);
@@ -79,13 +84,20 @@ final class ScriptedStore extends StoreGrpc.StoreImplBase implements AutoCloseab
       throw new UncheckedIOException(e);
     }
     this.address = "127.0.0.1:" + server.getPort();
+    SubscribeReply heartbeat = SubscribeReply.newBuilder().setHeartbeat(Heartbeat.getDefaultInstance()).build();
+    var _ = heartbeats.scheduleWithFixedDelay(() -> publish(heartbeat), 1, 1, TimeUnit.SECONDS);
   }
 
-  String address() {
+  /** Its subscribers get only what is published from now on. */
+  void stopHeartbeats() {
+    heartbeats.shutdownNow();
+  }
+
+  public String address() {
     return address;
   }
 
-  ScriptedLeases leases() {
+  public ScriptedLeases leases() {
     return leases;
   }
 
@@ -94,7 +106,7 @@ final class ScriptedStore extends StoreGrpc.StoreImplBase implements AutoCloseab
   }
 
   /** Answers reads by {@code next}; what it throws is the answer too. */
-  void readBy(Function<ReadRequest, ReadReply> next) {
+  public void readBy(Function<ReadRequest, ReadReply> next) {
     reader = next;
   }
 
@@ -102,7 +114,7 @@ final class ScriptedStore extends StoreGrpc.StoreImplBase implements AutoCloseab
    * Runs {@code task} in a callback on the client's own thread. The answer waits for the callback:
    * one that is chained on a future that has ended runs at once, on the thread that chains it.
    */
-  <T> CompletableFuture<T> callback(OrdinalClient client, Supplier<T> task) {
+  public <T> CompletableFuture<T> callback(OrdinalClient client, Supplier<T> task) {
     CompletableFuture<Void> chained = new CompletableFuture<>();
     follow(
         Script.first((journal, transaction, answers) -> {
@@ -134,25 +146,25 @@ final class ScriptedStore extends StoreGrpc.StoreImplBase implements AutoCloseab
     return frames.stream().flatMap(frame -> frame.getTransactionsList().stream()).toList();
   }
 
-  List<ReadRequest> reads() {
+  public List<ReadRequest> reads() {
     return reads;
   }
 
-  List<SubscribeRequest> subscriptions() {
+  public List<SubscribeRequest> subscriptions() {
     return subscriptions;
   }
 
   /** Sends to whoever subscribes. */
-  void publish(SubscribeReply reply) {
+  public synchronized void publish(SubscribeReply reply) {
     subscribers.forEach(subscriber -> subscriber.onNext(reply));
   }
 
   /** Ends all subscriptions as a lost connection would. */
-  void dropSubscribers() {
+  public void dropSubscribers() {
     dropSubscribers(Status.UNAVAILABLE.asRuntimeException());
   }
 
-  void dropSubscribers(StatusRuntimeException why) {
+  synchronized void dropSubscribers(StatusRuntimeException why) {
     List<StreamObserver<SubscribeReply>> dropped = List.copyOf(subscribers);
     subscribers.clear();
     dropped.forEach(subscriber -> subscriber.onError(why));
@@ -306,6 +318,7 @@ final class ScriptedStore extends StoreGrpc.StoreImplBase implements AutoCloseab
 
   @Override
   public void close() {
+    stopHeartbeats();
     server.shutdownNow();
   }
 }

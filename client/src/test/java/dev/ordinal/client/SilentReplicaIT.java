@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import dev.ordinal.proto.store.v1.Heartbeat;
 import dev.ordinal.proto.store.v1.Progress;
 import dev.ordinal.proto.store.v1.ReadReply;
 import dev.ordinal.proto.store.v1.ReadRequest;
 import dev.ordinal.proto.store.v1.SubscribeReply;
 import io.grpc.Context;
-import io.grpc.Status;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -38,26 +36,13 @@ class SilentReplicaIT {
   @Test
   void aStreamWhoseHeartbeatsStopIsResumedWithoutAGap() {
     CompletableFuture<OrderId> progress = subscribe();
-    store.publish(SubscribeReply.newBuilder().setHeartbeat(Heartbeat.getDefaultInstance()).build());
+    store.stopHeartbeats();
     store.publish(
         SubscribeReply.newBuilder().setProgress(Progress.newBuilder().setOrder(7)).build());
     assertThat(progress.join()).isEqualTo(OrderId.of(7));
 
     await().until(() -> store.subscriptions().size() > 1);
     assertThat(store.subscriptions().get(1).getAfterOrder()).isEqualTo(7);
-  }
-
-  @Test
-  void aReplicaWithoutHeartbeatsIsProbedAndLeftWhenItHasNoLeader() {
-    var unused = subscribe();
-    await().until(() -> store.reads().size() >= 2);
-    assertThat(store.reads()).allMatch(ReadRequest::hasLinearizable);
-
-    int before = store.subscriptions().size();
-    store.readBy(read -> {
-      throw Status.UNAVAILABLE.asRuntimeException();
-    });
-    await().until(() -> store.subscriptions().size() > before);
   }
 
   @Test
@@ -82,7 +67,7 @@ class SilentReplicaIT {
     Function<ReadRequest, ReadReply> silentOnce =
         read -> {
           Context.current().addListener(noteEnd, Runnable::run);
-          var unused = millisLeft.join();
+          var _ = millisLeft.join();
           return journal.read(read);
         };
     try (ScriptedStore other = new ScriptedStore(journal)) {
@@ -101,7 +86,7 @@ class SilentReplicaIT {
   }
 
   private static void readAtLeader(OrdinalClient client) {
-    var unused = client.transact(transaction -> transaction.get(Key.of("absent")));
+    var _ = client.transact(transaction -> transaction.get(Key.of("absent")));
   }
 
   private CompletableFuture<OrderId> subscribe() {

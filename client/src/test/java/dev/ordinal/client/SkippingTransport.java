@@ -1,5 +1,8 @@
 package dev.ordinal.client;
 
+import dev.ordinal.client.internal.loop.NettyTransport;
+import dev.ordinal.client.internal.loop.SerialExecutor;
+import dev.ordinal.client.internal.loop.Transport;
 import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.common.Host;
 import io.grpc.ClientInterceptor;
@@ -18,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  * The real threads and channels of one client, with a monotonic clock that a test can move forward.
  * The timeouts of commits follow that clock.
  */
-final class SkippingTransport implements Transport {
+public final class SkippingTransport implements Transport {
   private final Transport real = new NettyTransport();
   private final AtomicLong skippedNanos = new AtomicLong();
 
-  void skip(Duration time) {
+  public void skip(Duration time) {
     skippedNanos.addAndGet(time.toNanos());
   }
 

@@ -7,10 +7,10 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
 
 /** Errors as a replica sends them. */
-final class StatusDetails {
+public final class StatusDetails {
   private StatusDetails() {}
 
-  static StatusRuntimeException error(Status.Code code, Message... details) {
+  public static StatusRuntimeException error(Status.Code code, Message... details) {
     com.google.rpc.Status.Builder status =
         com.google.rpc.Status.newBuilder().setCode(code.value()).setMessage("scripted");
     for (Message detail : details) {

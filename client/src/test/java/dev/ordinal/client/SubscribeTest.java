@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import dev.ordinal.client.admin.JournalRange;
+import dev.ordinal.client.internal.call.Replicas;
+import dev.ordinal.client.internal.feed.Feed;
+import dev.ordinal.client.internal.feed.FeedMessage;
+import dev.ordinal.client.internal.feed.RecordTail;
+import dev.ordinal.client.internal.loop.ClientLoop;
 import dev.ordinal.proto.store.v1.Deleted;
 import dev.ordinal.proto.store.v1.Effect;
 import dev.ordinal.proto.store.v1.Progress;
@@ -223,16 +229,15 @@ class SubscribeTest {
   }
 
   @Test
-  void aRangeAsksForItsEndAlsoWhenItResumesAndIgnoresWhatAnOlderStoreSendsAfterIt() {
+  void aRangeAsksForItsEndAlsoWhenItResumesAndIgnoresWhatFollowsIt() {
     List<Long> read = new CopyOnWriteArrayList<>();
     JournalRange range = new JournalRange(OrderId.of(5), OrderId.of(7), List.of());
     CompletableFuture<Void> reading =
         CompletableFuture.runAsync(
             () ->
-                range.forEach(
-                    client,
+                client.admin().read(range,
                     Duration.ofMinutes(1),
-                    (record, stamp) -> read.add(record.order().value())),
+                    record -> read.add(record.order().value())),
             work -> new Thread(work).start());
     await().until(() -> store.subscriptions().size() == 2);
     publish(6);
@@ -254,7 +259,7 @@ class SubscribeTest {
     ClientLoop loop = new ClientLoop();
     Replicas replicas =
         new Replicas(loop, OrdinalClient.builder(List.of(store.address())).settings(), 0);
-    List<Subscription> closed = new CopyOnWriteArrayList<>();
+    List<Feed.Follower> closed = new CopyOnWriteArrayList<>();
     RecordTail.Span span = new RecordTail.Span(HistoryId.ANY, OrderId.of(5), OrderId.of(7), false);
     RecordTail tail = new RecordTail(loop, replicas, span, List.of(), collector, closed::add);
     tail.accept(FeedMessage.decode(records(6).toByteArray()));

@@ -3,9 +3,11 @@ package dev.ordinal.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordinal.client.admin.ReplicaStatus;
 import dev.ordinal.proto.store.v1.ReadRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -185,7 +187,7 @@ class TransactTest {
     assertThat(done.outcome()).isInstanceOf(Outcome.Refused.class);
     assertThat(((Outcome.Refused) done.outcome()).refusals())
         .allSatisfy(refusal -> {
-          assertThat(refusal.kind()).isEqualTo(Refusal.Kind.WRITE);
+          assertThat(refusal.reason()).isInstanceOf(RefusalReason.Written.class);
           assertThat(refusal.key()).isEqualTo(TOTAL);
         });
   }
@@ -214,7 +216,7 @@ class TransactTest {
     client.commit(put(TOTAL, "7")).orThrow();
     Transacted<Integer> read = client.transact(TransactTest::total);
     assertThat(read.orThrow()).isEqualTo(7);
-    assertThat(read.outcome()).isEqualTo(new Outcome.Committed(OrderId.of(1), List.of()));
+    assertThat(read.outcome()).isEqualTo(new Outcome.Committed(OrderId.of(1), List.of(), Map.of()));
     assertThat(journal.lastOrder()).isEqualTo(1);
   }
 
@@ -242,7 +244,7 @@ class TransactTest {
   @Test
   void aReplicaTellsItsStatus() {
     client.commit(put(TOTAL, "1")).orThrow();
-    ReplicaStatus status = client.status(store.address());
+    ReplicaStatus status = client.admin().status(store.address());
     assertThat(status.role()).isEqualTo(ReplicaStatus.Role.LEADER);
     assertThat(status.current()).isEqualTo(OrderId.of(1));
   }

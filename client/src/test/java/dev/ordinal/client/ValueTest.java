@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.google.protobuf.ByteString;
+import dev.ordinal.client.internal.wire.RowCodec;
 import org.junit.jupiter.api.Test;
 
 /** The limit of a value holds for what a program writes, and not for what a store answers. */

@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordinal.client.admin.MemberChange;
+import dev.ordinal.client.internal.StoreClient;
+import dev.ordinal.client.internal.call.ClientSettings;
+import dev.ordinal.client.internal.loop.ClientLoop;
+import dev.ordinal.client.internal.loop.NettyTransport;
 import dev.ordinal.proto.store.v1.StateRows;
 import dev.ordinal.proto.store.v1.SubscribeReply;
 import java.time.Duration;
@@ -57,9 +62,9 @@ class WaitingIT {
         call("transact", client -> client.transact(view -> view.get(KEY))),
         call("mirror", client -> client.mirror(List.of()).awaitLoaded().join()),
         call("lease", client -> client.lease(Duration.ofSeconds(9))),
-        call("status", client -> client.status(client.addresses().get(0))),
-        call("retention", client -> client.retention().release("hold")),
-        call("members", client -> client.membership().change(new MemberChange.Remove(3))));
+        call("status", client -> client.admin().status(client.addresses().get(0))),
+        call("retention", client -> client.admin().retention().release("hold")),
+        call("members", client -> client.admin().membership().change(new MemberChange.Remove(3))));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -207,7 +212,7 @@ class WaitingIT {
             checked.bounds(),
             checked.wire());
     Transaction once = Transaction.blind().put(KEY, Value.of("v")).withoutSession().build();
-    try (OrdinalClient unlucky = StoreClient.start(broken)) {
+    try (OrdinalClient unlucky = new StoreClient(broken, new NettyTransport())) {
       assertThatThrownBy(() -> unlucky.snapshot().get(KEY)).isInstanceOf(OrdinalException.class);
       assertThat(List.of(unlucky.commit(put()), unlucky.commit(once)))
           .allSatisfy(outcome ->

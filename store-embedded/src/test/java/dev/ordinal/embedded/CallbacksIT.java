@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import com.google.common.base.Throwables;
 import dev.ordinal.client.Consistency;
 import dev.ordinal.client.HistoryId;
-import dev.ordinal.client.JournalRange;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Lease;
@@ -23,6 +22,7 @@ import dev.ordinal.client.Transacted;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.TransactionView;
 import dev.ordinal.client.Value;
+import dev.ordinal.client.admin.JournalRange;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -265,8 +265,7 @@ class CallbacksIT {
 
   private void readEndlessRange(Runnable reader) {
     long last = put().value();
-    new JournalRange(OrderId.of(last - 1), OrderId.of(last + 1), List.of())
-        .forEach(client, LONG, (_, _) -> reader.run());
+    client.admin().read(new JournalRange(OrderId.of(last - 1), OrderId.of(last + 1), List.of()), LONG, _ -> reader.run());
   }
 
   @ParameterizedTest

@@ -133,7 +133,7 @@ class MirrorTransactionIT {
         OrderId last = putTotal(41);
         await()
             .until(
-                () -> retained || client.retention().moveFloor(last).range().floor().equals(last));
+                () -> retained || client.admin().retention().moveFloor(last).range().floor().equals(last));
         done.complete(client.transact(mirror, MirrorTransactionIT::increment));
       });
       assertThat(done.join().orThrow()).isEqualTo(42);

@@ -11,6 +11,7 @@ import dev.ordinal.client.Mirror;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Transaction;
+import dev.ordinal.client.TransactionId;
 import dev.ordinal.client.Value;
 import dev.ordinal.local.Ports;
 import dev.ordinal.server.config.Addressing;
@@ -60,8 +61,8 @@ class OneStoreIT {
                   assertThat(refusal.reason())
                       .contains(
                           problem, "uses the store " + own.id, "resolve the same everywhere"));
-      assertThatThrownBy(() -> client.status(leader)).hasMessageContaining(problem);
-      assertThat(client.membership().list().toString()).contains(own.id.toString());
+      assertThatThrownBy(() -> client.admin().status(leader)).hasMessageContaining(problem);
+      assertThat(client.admin().membership().list().toString()).contains(own.id.toString());
       assertThat(witness.snapshot().get(KEY)).isEmpty();
     }
   }
@@ -110,7 +111,7 @@ class OneStoreIT {
         // These have the session and the sequences that the client would use next.
         assertThat(other.commit(put("other"))).isInstanceOf(Outcome.Committed.class);
         assertThat(other.commit(put("other"))).isInstanceOf(Outcome.Committed.class);
-        assertThat(client.queryOutcome(1, 2)).containsInstanceOf(Outcome.Unknown.class);
+        assertThat(client.queryOutcome(new TransactionId(1, 2))).containsInstanceOf(Outcome.Unknown.class);
         assertThat(client.commit(put("own"))).isInstanceOf(Outcome.Committed.class);
         var row = other.snapshot().get(KEY).orElseThrow();
         assertThat(row.content()).isEqualTo(Value.of("own"));

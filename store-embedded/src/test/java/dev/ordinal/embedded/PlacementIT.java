@@ -3,7 +3,6 @@ package dev.ordinal.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordinal.client.AllocationRequest;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
@@ -13,18 +12,17 @@ import dev.ordinal.client.Operation;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Pool;
-import dev.ordinal.client.PoolDiagnosis;
 import dev.ordinal.client.PoolRefusal;
 import dev.ordinal.client.PoolRefusal.Problem;
 import dev.ordinal.client.RefusalReason;
 import dev.ordinal.client.Row;
-import dev.ordinal.client.StoredValues;
 import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
-import dev.ordinal.client.UnmetDemand;
 import dev.ordinal.client.Value;
+import dev.ordinal.client.internal.wire.PoolText;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -63,7 +61,7 @@ class PlacementIT {
     return Demand.of(Amounts.parse(amounts), pools);
   }
 
-  private static Transaction.Builder place(int task, AllocationRequest... demands) {
+  private static Transaction.Builder place(int task, Demand... demands) {
     return Transaction.blind().allocate(task(task), SPEC, demands);
   }
 
@@ -75,7 +73,11 @@ class PlacementIT {
     return ((Outcome.Refused) client.commit(transaction.build())).refusals().getFirst().reason();
   }
 
-  private Row row(Key key) {
+  private Problem problem(Transaction.Builder transaction) {
+ return ((PoolRefusal) reason(transaction)).problem();
+ }
+
+ private Row row(Key key) {
     return client.snapshot().get(key).orElseThrow();
   }
 
@@ -136,8 +138,7 @@ class PlacementIT {
 
     commit(Transaction.blind().setCapacity(A, "gpu", 2).delete(task(3)));
 
-    assertThat(reason(place(9, demand("gpu=1", A))))
-        .isEqualTo(new RefusalReason.OutOfBounds(A, 2, 0));
+    assertThat(problem(place(9, demand("gpu=1", A)))).isEqualTo(Problem.EXHAUSTED);
     commit(place(4, demand("cpu=1", A)));
     commit(place(5, demand("disk=7", A).forced()).closePool(A));
     Pool pool = row(A).pool();
@@ -145,8 +146,7 @@ class PlacementIT {
     assertThat(pool.isOvercommitted()).isTrue();
     assertThat(pool.dimensions()).containsExactly("cpu", "disk", "gpu");
     assertThat(client.watchPools(List.of(A)).awaitCurrent().join().pools()).containsEntry(A, pool);
-    assertThat(StoredValues.pool(pool.capacity(), pool.used(), pool.reserved(), 5, true))
-        .isEqualTo(row(A).value());
+    assertThat(PoolText.write(pool.capacity(), pool.used(), pool.reserved(), 5, true)).isEqualTo(row(A).value().text());
   }
 
   @Test
@@ -225,11 +225,11 @@ class PlacementIT {
       Outcome full = own.commit(place(2, demand("cpu=1", A), demand("gpu=2", GONE, B, A)).build());
       Outcome inUse = own.commit(Transaction.blind().delete(A).build());
 
-      PoolDiagnosis why = full.poolDiagnosis(0).orElseThrow();
-      assertThat(why.refusal()).isEqualTo(new PoolRefusal(Problem.EXHAUSTED, A, "gpu", 2, 0));
-      assertThat(why.unmetDemand()).contains(new UnmetDemand(task(2), 1, 0, 1, 1, 1, 0));
-      assertThatThrownBy(full::orThrow).hasMessageContainingAll("task/2", why.toString());
-      assertThat(inUse.poolDiagnosis(0).orElseThrow().holders()).containsExactly(task(1));
+      PoolRefusal why = full.poolRefusal(0).orElseThrow();
+      var unmet = new PoolRefusal.UnmetDemand(task(2), 1, 0, 1, 0, 0, 1, 1, 4, 0);
+ assertThat(why).isEqualTo(new PoolRefusal(Problem.EXHAUSTED, A, "gpu", 2, 0, Optional.of(unmet), List.of()));
+      assertThatThrownBy(full::orThrow).hasMessageContainingAll("task/2", "gpu");
+      assertThat(inUse.poolRefusal(0).orElseThrow().holders()).containsExactly(task(1));
     }
   }
 
@@ -237,13 +237,10 @@ class PlacementIT {
   void theProblemsOfPoolsHaveReasons() {
     commit(place(1, demand("cpu=3", A)));
 
-    assertThat(reason(place(2, demand("cpu=1", GONE))))
-        .isEqualTo(new RefusalReason.NotACounter(GONE));
-    assertThat(reason(Transaction.blind().delete(A)))
-        .isEqualTo(new RefusalReason.ValueExcluded(A, 1));
-    assertThat(reason(Transaction.blind().resizePool(A, Amounts.NONE)))
-        .isEqualTo(new RefusalReason.ValueExcluded(A, 3));
+    assertThat(problem(place(2, demand("cpu=1", GONE)))).isEqualTo(Problem.MISSING);
+    assertThat(problem(Transaction.blind().delete(A))).isEqualTo(Problem.IN_USE);
+    assertThat(problem(Transaction.blind().resizePool(A, Amounts.NONE))).isEqualTo(Problem.BELOW_USE);
     Outcome overflow = client.commit(place(2, demand("cpu=" + Long.MAX_VALUE, A).forced()).build());
-    assertThat(overflow.poolDiagnosis(0).orElseThrow().isPoolTooLarge()).isTrue();
+    assertThat(overflow.poolRefusal(0).orElseThrow().problem()).isEqualTo(Problem.TOO_LARGE);
   }
 }

@@ -28,6 +28,8 @@ import dev.ordinal.client.Value;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AutoClose;
@@ -91,9 +93,9 @@ class PoolsIT {
       assertThat(own.commit(place(OTHER, 3, A, B).build()).orThrow().poolOf(OTHER)).contains(B);
       Outcome third = own.commit(place(Key.of("task/3"), 3, A, B).build());
 
-      assertThat(third.poolRefusal(0)).contains(new PoolRefusal(Problem.EXHAUSTED, A, "cpu", 2, 1));
+      assertThat(third.poolRefusal(0).orElseThrow()).extracting(PoolRefusal::problem, PoolRefusal::key, PoolRefusal::dimension, PoolRefusal::shortfall, PoolRefusal::present).containsExactly(Problem.EXHAUSTED, A, "cpu", 2L, 1L);
       assertThatThrownBy(third::orThrow).hasMessageContaining("is free in node/a");
-      assertThat(row(OTHER).allocations()).containsExactly(new Allocation(B, cpu(3)));
+      assertThat(row(OTHER).allocations()).containsExactly(new Allocation(B, cpu(3), Allocation.Kind.ORDINARY));
       assertThat(row(OTHER).value()).isEqualTo(ROW);
       assertThat(row(A).value().text()).isEqualTo("cpu=3/4 gpu=0/1 allocations=1");
     }
@@ -103,7 +105,7 @@ class PoolsIT {
   void aPutKeepsTheAllocationAndThePastKeepsBoth() {
     OrderId placed = commit(place(TASK, 3, A)).order();
     commit(Transaction.blind().put(TASK, Value.of("running")));
-    assertThat(row(TASK).allocations()).containsExactly(new Allocation(A, cpu(3)));
+    assertThat(row(TASK).allocations()).containsExactly(new Allocation(A, cpu(3), Allocation.Kind.ORDINARY));
 
     commit(Transaction.blind().allocate(TASK, Value.of("done")));
 
@@ -186,7 +188,7 @@ class PoolsIT {
     assertThat(refusal(Transaction.blind().createPool(A, cpu(9))).problem())
         .isEqualTo(Problem.KEY_EXISTS);
     assertThat(refusal(Transaction.blind().resizePool(A, cpu(2))))
-        .isEqualTo(new PoolRefusal(Problem.BELOW_USE, A, "cpu", 1, 3));
+        .isEqualTo(new PoolRefusal(Problem.BELOW_USE, A, "cpu", 1, 3, Optional.empty(), List.of()));
     assertThat(refusal(place(OTHER, 1, TASK)).problem()).isEqualTo(Problem.MISSING);
     commit(Transaction.blind().put(OTHER, row(TASK).value()).resizePool(A, cpu(3)));
     assertThat(row(A).pool()).hasToString("cpu=3/3 allocations=1");
@@ -206,8 +208,8 @@ class PoolsIT {
     assertThat(view.scan(KeyRange.prefix("task/")))
         .hasSize(2)
         .allSatisfy(task -> {
-          assertThat(task.allocations()).containsExactly(new Allocation(A, cpu(1)));
-          assertThatThrownBy(task.value()::text).hasMessageContaining("only keys were asked for");
+          assertThat(task.allocations()).containsExactly(new Allocation(A, cpu(1), Allocation.Kind.ORDINARY));
+          assertThatThrownBy(task::value).hasMessageContaining("only keys were asked for");
         });
   }
 
@@ -229,13 +231,9 @@ class PoolsIT {
     commit(place(TASK, 1, A));
     commit(Transaction.blind().delete(TASK));
 
-    assertThat(changes.take().content())
-        .isInstanceOfSatisfying(
-            Value.class,
-            value -> {
-              assertThat(value.allocations()).hasSize(1);
-              assertThat(value).hasToString("(left out)");
-            });
+    Row allocated = Objects.requireNonNull(changes.take().row());
+ assertThat(allocated.allocations()).hasSize(1);
+ assertThat(allocated.hasContent()).isFalse();
     assertThat(changes.take().isDeletion()).isTrue();
   }
 }

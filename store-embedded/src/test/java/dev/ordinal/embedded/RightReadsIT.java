@@ -100,12 +100,10 @@ class RightReadsIT {
         named("get", view -> view.get(NODE)),
         named("getAsync", view -> view.getAsync(NODE).join()),
         named("getAll", view -> view.getAll(List.of(NODE))),
-        named("getAllWithLeases", view -> view.getAllWithLeases(List.of(NODE))),
-        named("info", view -> view.info(NODE)),
-        named("leaseOf", view -> view.leaseOf(NODE)),
+        
         named("scan", view -> view.scan(NODES).toList()),
         named("scan in pages", view -> view.scan(NODES, 1).toList()),
-        named("scanWithLeases", view -> view.scanWithLeases(NODES).toList()),
+        
         named("count", view -> view.count(NODES)));
   }
 

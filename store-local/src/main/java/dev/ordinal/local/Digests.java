@@ -39,8 +39,8 @@ public final class Digests {
     long until = System.nanoTime() + patience.toNanos();
     while (true) {
       try {
-        if (!client.status(address).current().isBefore(order)) {
-          return client.status(address, order).digest();
+        if (!client.admin().status(address).current().isBefore(order)) {
+          return client.admin().status(address, order).digest();
         }
       } catch (OrdinalException silent) {
         if (System.nanoTime() > until) {

@@ -2,7 +2,7 @@ package dev.ordinal.local;
 
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
-import dev.ordinal.client.ReplicaStatus;
+import dev.ordinal.client.admin.ReplicaStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,7 @@ public final class Leaders {
     List<ReplicaStatus> leaders = new ArrayList<>();
     for (String address : client.addresses()) {
       try {
-        ReplicaStatus status = client.status(address);
+        ReplicaStatus status = client.admin().status(address);
         if (status.role() == ReplicaStatus.Role.LEADER) {
           leaders.add(status);
         }
@@ -72,7 +72,7 @@ public final class Leaders {
 
   private static boolean knowsLeader(OrdinalClient client, String address) {
     try {
-      return client.status(address).leader() != 0;
+      return client.admin().status(address).leader() != 0;
     } catch (OrdinalException starting) {
       return false;
     }

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.client.admin.AccessRule;
 import dev.ordinal.client.tls.Encryption;
 import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.client.tls.TlsSettings;
@@ -94,7 +94,7 @@ class AdministratorIT {
 
   private boolean mayAdminister(String identity) {
     try (OrdinalClient client = as(identity)) {
-      return !client.membership().list().members().isEmpty();
+      return !client.admin().membership().list().members().isEmpty();
     } catch (OrdinalException refused) {
       return false;
     }
@@ -107,14 +107,14 @@ class AdministratorIT {
     try (OrdinalClient alice = as("alice");
         OrdinalClient bob = as("bob");
         OrdinalClient nobody = OrdinalClient.builder(cluster.addresses()).tls(null).build()) {
-      assertThat(alice.access().rules().identity()).isEqualTo("alice");
-      assertThat(alice.access().rules().rules()).contains(new AccessRule.Enforced());
+      assertThat(alice.admin().access().rules().identity()).isEqualTo("alice");
+      assertThat(alice.admin().access().rules().rules()).contains(new AccessRule.Enforced());
       assertThatThrownBy(() -> bob.snapshot().get(task)).hasMessageContaining("bob is refused");
       assertThatThrownBy(() -> nobody.snapshot().get(task)).hasMessageContaining("certificate");
 
       var _ =
           alice
-              .access()
+              .admin().access()
               .change(
                   List.of(
                       new AccessRule.Grant("tasks", AccessRule.Right.WRITE, Key.of("task/")),

@@ -90,15 +90,15 @@ class KeyRotationTest {
     Path file = folder.resolve("token");
     writeToken(file, old);
     try (OrdinalClient client = OrdinalClient.builder(cluster.addresses()).token(file).build()) {
-      assertThat(client.access().rules().identity()).isEqualTo("alice");
+      assertThat(client.admin().access().rules().identity()).isEqualTo("alice");
       writeToken(file, early);
       // The file is read again within a second.
       await()
           .during(Duration.ofMillis(1_500))
-          .until(() -> client.access().rules().identity().equals("alice"));
+          .until(() -> client.admin().access().rules().identity().equals("alice"));
 
       AccessChanges.remove(admin, old.rule());
-      assertThatThrownBy(() -> client.access().rules())
+      assertThatThrownBy(() -> client.admin().access().rules())
           .hasMessageContaining("its 'kid' is 'early'");
     }
   }

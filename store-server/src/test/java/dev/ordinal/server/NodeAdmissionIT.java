@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.client.Key;
-import dev.ordinal.client.MemberChange;
-import dev.ordinal.client.MemberList;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.client.admin.MemberChange;
+import dev.ordinal.client.admin.MemberList;
 import dev.ordinal.client.tls.Encryption;
 import dev.ordinal.client.tls.NettyTls;
 import dev.ordinal.client.tls.TlsCredentials;
@@ -105,14 +105,14 @@ class NodeAdmissionIT {
     awaitApplicant(4, "four");
     awaitCaughtUp(() -> cluster.server(cluster.aFollower()));
     assertThat(order(four.server())).isZero();
-    assertThat(admin.membership().tryOut(new MemberChange.Add(4)).learners()).containsExactly(4);
+    assertThat(admin.admin().membership().tryOut(new MemberChange.Add(4)).learners()).containsExactly(4);
     assertSnapshotRefused(4, "four", "is no member");
 
-    assertThat(admin.membership().change(new MemberChange.Add(4)).learners()).containsExactly(4);
+    assertThat(admin.admin().membership().change(new MemberChange.Add(4)).learners()).containsExactly(4);
     awaitCaughtUp(four::server);
     awaitBound(4, "four");
 
-    var _ = admin.membership().change(new MemberChange.Remove(4));
+    var _ = admin.admin().membership().change(new MemberChange.Remove(4));
     long later = admin.commit(PUT).orThrow().order().value();
     awaitApplicant(4, "four");
     assertThat(order(four.server())).isLessThan(later);
@@ -124,7 +124,7 @@ class NodeAdmissionIT {
     ServerSupervisor four = join(4, "four");
     awaitApplicant(4, "four");
 
-    assertThat(admin.membership().change(new MemberChange.Replace(old, 4)).voters()).contains(4);
+    assertThat(admin.admin().membership().change(new MemberChange.Replace(old, 4)).voters()).contains(4);
     awaitCaughtUp(four::server);
     await("the old one learns of its removal")
         .until(() -> cluster.server(old).replica().consensus().configuration().member(old) == null);
@@ -142,7 +142,7 @@ class NodeAdmissionIT {
         .hasMessageContaining("node 4 is admitted");
     awaitCaughtUp(four::server);
 
-    assertThat(admin.membership().change(new MemberChange.Remove(4)).unchanged()).isFalse();
+    assertThat(admin.admin().membership().change(new MemberChange.Remove(4)).unchanged()).isFalse();
     awaitApplicant(4, "four");
   }
 
@@ -154,7 +154,7 @@ class NodeAdmissionIT {
     tls.put(node, named("web"));
     cluster.start(node);
     awaitApplicant(node, "web");
-    awaitCaughtUp(() -> cluster.server(admin.membership().list().leader()));
+    awaitCaughtUp(() -> cluster.server(admin.admin().membership().list().leader()));
     assertThat(order(cluster.server(node))).isLessThan(secret);
     assertSnapshotRefused(node, "web", "its number is bound to");
 
@@ -164,15 +164,15 @@ class NodeAdmissionIT {
 
     restartEmpty(node, "node-" + node);
     awaitCaughtUp(() -> cluster.server(node));
-    await().until(() -> admin.membership().list().guests().isEmpty());
+    await().until(() -> admin.admin().membership().list().guests().isEmpty());
   }
 
   @Test
   void removeRightAfterAddLeavesNoAdmission() {
     var _ = join(4, "four");
     awaitApplicant(4, "four");
-    var _ = admin.membership().change(new MemberChange.Add(4));
-    var _ = admin.membership().change(new MemberChange.Remove(4));
+    var _ = admin.admin().membership().change(new MemberChange.Add(4));
+    var _ = admin.admin().membership().change(new MemberChange.Remove(4));
 
     assertThat(admin.snapshot().get(Key.of("ordinal.access/rule/node/guest/4"))).isEmpty();
     awaitApplicant(4, "four");
@@ -187,7 +187,7 @@ class NodeAdmissionIT {
     ServerSupervisor four = join(4, "four");
     awaitApplicant(4, "four");
     assertRefused(new MemberChange.Add(4), "--name");
-    assertThat(admin.membership().change(new MemberChange.Add(4, "four")).learners()).contains(4);
+    assertThat(admin.admin().membership().change(new MemberChange.Add(4, "four")).learners()).contains(4);
     awaitCaughtUp(four::server);
     awaitBound(4, "four");
     assertRefused(new MemberChange.Replace(1, 4, "web"), "has the certificate name 'four'");
@@ -208,7 +208,7 @@ class NodeAdmissionIT {
     ServerSupervisor four = join(4, "four");
     awaitApplicant(4, "four");
     long order = admin.commit(PUT).orThrow().order().value();
-    var _ = admin.membership().change(new MemberChange.Add(4, "four"));
+    var _ = admin.admin().membership().change(new MemberChange.Add(4, "four"));
     await().ignoreExceptions().until(() -> order(four.server()) >= order);
 
     int lost = cluster.aFollower();
@@ -225,7 +225,7 @@ class NodeAdmissionIT {
     cluster.start(node);
     awaitApplicant(node, "moved");
 
-    var _ = admin.membership().change(new MemberChange.Replace(node, node));
+    var _ = admin.admin().membership().change(new MemberChange.Replace(node, node));
     awaitCaughtUp(() -> cluster.server(node));
     awaitBound(node, "moved");
   }
@@ -303,7 +303,7 @@ class NodeAdmissionIT {
 
   private void restartEmpty(int node, String name) throws IOException {
     cluster.stop(node);
-    await().until(() -> admin.membership().list().guests().isEmpty());
+    await().until(() -> admin.admin().membership().list().guests().isEmpty());
     Folders.delete(cluster.dir(node));
     Formatting.newcomer(cluster.dir(node), cluster.id(), null, node, Profile.SMALL);
     tls.put(node, named(name));
@@ -320,7 +320,7 @@ class NodeAdmissionIT {
   private void awaitApplicant(int node, String name) {
     await()
         .until(() ->
-            admin.membership().list().guests().stream()
+            admin.admin().membership().list().guests().stream()
                 .filter(MemberList.Guest::awaitsAdmission)
                 .anyMatch(guest -> guest.node() == node && guest.certificateName().equals(name)));
   }
@@ -337,11 +337,11 @@ class NodeAdmissionIT {
   }
 
   private void assertRefused(MemberChange change, String why) {
-    assertThatThrownBy(() -> admin.membership().change(change)).hasMessageContaining(why);
+    assertThatThrownBy(() -> admin.admin().membership().change(change)).hasMessageContaining(why);
   }
 
   private void assertSnapshotRefused(int node, String name, String why) {
-    HostPort port = cluster.members().member(admin.membership().list().leader()).peers();
+    HostPort port = cluster.members().member(admin.admin().membership().list().leader()).peers();
     var request = SnapshotRequest.newBuilder().setHello(Hello.newBuilder().setNode(node)).build();
     assertThatThrownBy(() -> SnapshotsGrpc.newBlockingStub(channel(port, name)).offer(request))
         .hasMessageContaining(why);

@@ -22,7 +22,7 @@ public final class Mutex {
 
   /** Runs {@code body} while it holds the lock. */
   public void run(Runnable body) {
-    boolean unused =
+    boolean _ =
         call(() -> {
           body.run();
           return true;

@@ -91,7 +91,7 @@ enum SystemHost implements Host {
 
   @Override
   public void onTimeout(CompletableFuture<?> future, Duration timeout, Runnable action) {
-    var unused =
+    var _ =
         future
             .handle((value, failure) -> false)
             .completeOnTimeout(true, TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS)

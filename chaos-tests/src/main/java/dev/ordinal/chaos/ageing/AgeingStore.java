@@ -6,10 +6,10 @@ import com.google.common.collect.Streams;
 import com.google.common.io.Files;
 import com.sun.management.UnixOperatingSystemMXBean;
 import dev.ordinal.chaos.load.Agreement;
-import dev.ordinal.client.MemberChange;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
+import dev.ordinal.client.admin.MemberChange;
 import dev.ordinal.consensus.log.DataDirectory;
 import dev.ordinal.journal.retention.RetentionChange;
 import dev.ordinal.journal.transaction.Command;
@@ -127,7 +127,7 @@ final class AgeingStore {
         await("the new member to catch up")
             .atMost(PATIENCE)
             .ignoreException(OrdinalException.class)
-            .untilAsserted(() -> client.membership().change(change));
+            .untilAsserted(() -> client.admin().membership().change(change));
       }
       return Agreement.findings(replicas.addresses(), OrderId.of(lastOrder));
     }

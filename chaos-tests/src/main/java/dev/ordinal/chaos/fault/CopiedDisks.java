@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.chaos.cluster.Machine;
 import dev.ordinal.chaos.cluster.ProcessCluster;
-import dev.ordinal.client.MemberList;
+import dev.ordinal.client.admin.MemberList;
 import dev.ordinal.local.ReplicaProcess;
 import java.io.IOException;
 import java.nio.file.Files;

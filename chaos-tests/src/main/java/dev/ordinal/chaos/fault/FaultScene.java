@@ -7,9 +7,9 @@ import dev.ordinal.chaos.cluster.Machine;
 import dev.ordinal.chaos.cluster.Network;
 import dev.ordinal.chaos.load.Load;
 import dev.ordinal.chaos.load.RecordedLoad;
-import dev.ordinal.client.MemberList;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
+import dev.ordinal.client.admin.MemberList;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -111,15 +111,15 @@ public record FaultScene(
   /** The members as the leader lists them; waits for a leader. */
   MemberList list() {
     return awaiting("a leader that lists the members")
-        .until(operator.membership()::list, MemberList::byLeader);
+        .until(operator.admin().membership()::list, MemberList::byLeader);
   }
 
   /** Waits until {@code leader} has committed {@code count} more transactions. */
   void awaitOrders(Machine leader, long more) {
     String address = cluster.addresses().get(leader.node() - 1);
-    long goal = operator.status(address).current().value() + more;
+    long goal = operator.admin().status(address).current().value() + more;
     awaiting("%d more transactions at node %d".formatted(more, leader.node()))
-        .until(() -> operator.status(address).current().value() >= goal);
+        .until(() -> operator.admin().status(address).current().value() >= goal);
   }
 
   /** Waits until the disk fault of {@code machine} has struck more than {@code times}. */
@@ -132,7 +132,7 @@ public record FaultScene(
   void awaitAnswer(Machine machine) {
     String address = cluster.addresses().get(machine.node() - 1);
     awaiting("node %d to answer".formatted(machine.node()))
-        .until(() -> operator.status(address).node() == machine.node());
+        .until(() -> operator.admin().status(address).node() == machine.node());
   }
 
   /**
@@ -151,6 +151,6 @@ public record FaultScene(
     return member.role() != MemberList.Role.VOTER
         || (progress != null
             && progress.ready()
-            && operator.status(member.address()).node() == member.node());
+            && operator.admin().status(member.address()).node() == member.node());
   }
 }

@@ -10,7 +10,7 @@ import dev.ordinal.chaos.cluster.DiskWrite;
 import dev.ordinal.chaos.cluster.LinkState;
 import dev.ordinal.chaos.cluster.Machine;
 import dev.ordinal.chaos.cluster.Network;
-import dev.ordinal.client.MemberChange;
+import dev.ordinal.client.admin.MemberChange;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;

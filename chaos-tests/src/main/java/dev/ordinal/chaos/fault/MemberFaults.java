@@ -3,9 +3,9 @@ package dev.ordinal.chaos.fault;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.chaos.cluster.Machine;
-import dev.ordinal.client.MemberChange;
-import dev.ordinal.client.MemberList;
 import dev.ordinal.client.OrdinalException;
+import dev.ordinal.client.admin.MemberChange;
+import dev.ordinal.client.admin.MemberList;
 import java.time.Duration;
 import java.util.List;
 
@@ -31,7 +31,7 @@ final class MemberFaults {
 
   /** Lets {@code next} lead. */
   static void lead(FaultScene scene, Machine next) {
-    askUntilDone(() -> scene.operator().membership().transferLeadership(next.node()));
+    askUntilDone(() -> scene.operator().admin().membership().transferLeadership(next.node()));
   }
 
   private static Harm demote(FaultScene scene) {
@@ -50,7 +50,7 @@ final class MemberFaults {
   }
 
   static void change(FaultScene scene, MemberChange change) {
-    askUntilDone(() -> scene.operator().membership().change(change));
+    askUntilDone(() -> scene.operator().admin().membership().change(change));
   }
 
   /** Repeats a change that is refused while the members are not ready for it. */

@@ -70,7 +70,7 @@ public final class Agreement {
           await(address + " to reach order ID " + order)
               .atMost(PATIENCE)
               .ignoreException(OrdinalException.class)
-              .until(() -> one.status(address, OrderId.of(order)).digest(), _ -> true);
+              .until(() -> one.admin().status(address, OrderId.of(order)).digest(), _ -> true);
       Snapshot snapshot = one.snapshot(Consistency.at(OrderId.of(order)));
       List<SeenRow> rows =
           expected == null ? null : ClientTerms.rows(snapshot, List.of(Workload.KEYS));

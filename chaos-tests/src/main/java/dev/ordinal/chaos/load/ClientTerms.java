@@ -13,7 +13,6 @@ import dev.ordinal.chaos.history.SeenTransaction;
 import dev.ordinal.chaos.history.Told;
 import dev.ordinal.client.Alternative;
 import dev.ordinal.client.Change;
-import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Group;
 import dev.ordinal.client.GroupOutcome;
@@ -193,7 +192,7 @@ public final class ClientTerms {
   }
 
   static SeenRow row(Row row) {
-    return new SeenRow(text(row.key()), content(row.content()), row.modifiedAt().value());
+    return new SeenRow(text(row.key()), content(row), row.modifiedAt().value());
   }
 
   static JournalEntry entry(JournalRecord record) {
@@ -205,17 +204,14 @@ public final class ClientTerms {
   }
 
   private static JournalEntry.Effect effect(Change change) {
-    Content content = change.content();
-    return new JournalEntry.Effect(text(change.key()), content == null ? null : content(content));
+    Row row = change.row();
+    return new JournalEntry.Effect(text(change.key()), row == null ? null : content(row));
   }
 
-  private static SeenContent content(Content content) {
-    return switch (content) {
-      case Value value ->
-          value
-              .pool()
-              .map(PoolTerms::content)
-              .orElseGet(() -> SeenContent.of(text(value.toBytes()), PoolTerms.held(value)));
+  private static SeenContent content(Row row) {
+ return switch (row.content()) {
+ case Value _ when row.isPool() -> PoolTerms.content(row.pool());
+ case Value value -> SeenContent.of(text(value.toBytes()), PoolTerms.held(row));
       case Counter counter ->
           new SeenContent.Counter(counter.value(), counter.low(), counter.high());
     };

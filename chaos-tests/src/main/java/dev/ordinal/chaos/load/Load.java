@@ -13,7 +13,7 @@ import dev.ordinal.chaos.workload.PoolSupport;
 import dev.ordinal.chaos.workload.Workload;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
-import dev.ordinal.client.ReplicaHealth;
+import dev.ordinal.client.admin.ReplicaStatus;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.simulation.conditions.Chance;
 import java.io.IOException;
@@ -182,7 +182,7 @@ public final class Load implements RecordedLoad {
   private Optional<FeatureLevel> levelAt(String address) {
     try {
       String version =
-          lastReader.client().health(address).map(ReplicaHealth::featureLevel).orElse("");
+          lastReader.client().health(address).map(ReplicaStatus::featureLevel).orElse("");
       return Stream.of(FeatureLevel.values())
           .filter(level -> level.version().equals(version))
           .findAny();

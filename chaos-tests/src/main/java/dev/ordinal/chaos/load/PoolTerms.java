@@ -7,15 +7,14 @@ import dev.ordinal.chaos.history.SeenChange;
 import dev.ordinal.chaos.history.SeenContent;
 import dev.ordinal.chaos.history.SeenDemand;
 import dev.ordinal.chaos.history.SeenTenure;
-import dev.ordinal.client.AllocationRequest;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Pool;
+import dev.ordinal.client.Row;
 import dev.ordinal.client.Tenure;
-import dev.ordinal.client.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,7 +26,7 @@ final class PoolTerms {
 
   /** Whether the client has reservations. A run may replace it with that of an earlier release. */
   static boolean clientCanWait() {
-    return Stream.of(AllocationRequest.class.getMethods())
+    return Stream.of(Demand.class.getMethods())
         .anyMatch(method -> method.getName().equals("reserving"));
   }
 
@@ -58,14 +57,14 @@ final class PoolTerms {
     };
   }
 
-  private static AllocationRequest[] demands(List<SeenDemand> demands) {
-    return demands.stream().map(PoolTerms::demand).toArray(AllocationRequest[]::new);
+  private static Demand[] demands(List<SeenDemand> demands) {
+    return demands.stream().map(PoolTerms::demand).toArray(Demand[]::new);
   }
 
-  private static AllocationRequest demand(SeenDemand demand) {
+  private static Demand demand(SeenDemand demand) {
     List<Key> pools = demand.pools().stream().map(ClientTerms::key).toList();
     Demand plain = Demand.of(amounts(demand.amounts()), pools);
-    AllocationRequest single =
+    Demand single =
         switch (demand.kind()) {
           case ORDINARY -> plain;
           case FORCED -> plain.forced();
@@ -87,8 +86,8 @@ final class PoolTerms {
         pool.isClosed());
   }
 
-  static List<SeenAllocation> held(Value value) {
-    return value.allocations().stream()
+  static List<SeenAllocation> held(Row row) {
+ return row.allocations().stream()
         .map(each ->
             new SeenAllocation(
                 ClientTerms.text(each.pool()), SeenAmounts.of(each.amounts().toMap())))

@@ -23,9 +23,12 @@ import dev.ordinal.client.Operation;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Policy;
+import dev.ordinal.client.Row;
+import dev.ordinal.client.TransactionId;
 import dev.ordinal.client.Value;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** What is drawn reaches the store as it was meant, and what the store says is understood. */
@@ -75,12 +78,12 @@ class ClientTermsTest {
   void onlyWhatMayHaveHappenedIsUnknown() {
     assertThat(
             ClientTerms.told(
-                new Outcome.Committed(OrderId.of(3), List.of(new GroupOutcome.Accepted(0)))))
+                new Outcome.Committed(OrderId.of(3), List.of(new GroupOutcome.Accepted(0)), Map.of())))
         .isEqualTo(new Told.Committed(3));
     assertThat(ClientTerms.told(new Outcome.Refused(List.of(), OrderId.of(3))))
         .isEqualTo(new Told.Refused(3));
-    assertThat(ClientTerms.told(new Outcome.NotAccepted(""))).isEqualTo(new Told.Dropped());
-    assertThat(ClientTerms.told(new Outcome.Unknown(1, 1, ""))).isEqualTo(new Told.Unknown());
+    assertThat(ClientTerms.told(new Outcome.NotAccepted(Outcome.NotAccepted.Cause.UNAVAILABLE, ""))).isEqualTo(new Told.Dropped());
+    assertThat(ClientTerms.told(new Outcome.Unknown(Optional.of(new TransactionId(1, 1)), ""))).isEqualTo(new Told.Unknown());
   }
 
   @Test
@@ -109,7 +112,6 @@ class ClientTermsTest {
         OrderId.of(1),
         new JournalRecord.Author(1, 1, 1),
         labels,
-        List.of(new dev.ordinal.client.Change(KEY, new Counter(1, 0, 2), OrderId.NONE)),
-        Value.of("digest"));
+        List.of(new dev.ordinal.client.Change(KEY, Row.of(KEY, new Counter(1, 0, 2), OrderId.of(1)), OrderId.NONE)), Value.of("digest"), Optional.empty(), Optional.empty());
   }
 }

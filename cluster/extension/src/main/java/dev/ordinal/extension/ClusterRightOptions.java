@@ -1,9 +1,9 @@
 package dev.ordinal.extension;
 
 import dev.ordinal.cli.extension.RightOptions;
-import dev.ordinal.client.AccessControl;
-import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.admin.AccessControl;
+import dev.ordinal.client.admin.AccessRule;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.program.StoredRights;
 import java.util.ArrayList;

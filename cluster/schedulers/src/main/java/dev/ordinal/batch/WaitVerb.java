@@ -14,8 +14,6 @@ import dev.ordinal.batch.model.JobState;
 import dev.ordinal.client.Change;
 import dev.ordinal.client.Mirror;
 import dev.ordinal.client.MirrorEvent;
-import dev.ordinal.client.OrderId;
-import dev.ordinal.client.Row;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Clusters;
@@ -189,9 +187,8 @@ final class WaitVerb extends JobVerb {
 
   /** The row of a small job changes with each of its tasks, which is not worth a request. */
   private static boolean mayEnd(Change change, Documents documents) {
-    return Optional.ofNullable(change.content())
-        .flatMap(content ->
-            documents.tryReadPart(new Row(change.key(), content, OrderId.NONE), Ending.class))
+    return Optional.ofNullable(change.row())
+.flatMap(row -> documents.tryReadPart(row, Ending.class))
         .map(job -> job.end() != null)
         .orElse(true);
   }

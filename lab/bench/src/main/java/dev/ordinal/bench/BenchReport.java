@@ -1,6 +1,6 @@
 package dev.ordinal.bench;
 
-import dev.ordinal.client.ReplicaStatus;
+import dev.ordinal.client.admin.ReplicaStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

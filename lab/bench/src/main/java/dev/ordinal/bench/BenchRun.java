@@ -6,7 +6,7 @@ import dev.ordinal.bench.load.RandomRows;
 import dev.ordinal.bench.system.Driver;
 import dev.ordinal.bench.system.OrdinalDriver;
 import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.client.ReplicaStatus;
+import dev.ordinal.client.admin.ReplicaStatus;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.util.Collections;
@@ -21,7 +21,7 @@ record BenchRun(BenchOptions options, OrdinalClient client, PrintStream progress
 
   /** Where everybody stands at one moment. */
   private Sample sample() {
-    List<ReplicaStatus> replicas = client.addresses().stream().map(client::status).toList();
+    List<ReplicaStatus> replicas = client.addresses().stream().map(client.admin()::status).toList();
     return new Sample(
         System.nanoTime(),
         TimeUnit.NANOSECONDS.toMicros(SYSTEM.getProcessCpuTime()),

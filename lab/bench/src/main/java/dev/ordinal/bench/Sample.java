@@ -1,7 +1,7 @@
 package dev.ordinal.bench;
 
 import dev.ordinal.client.ClientFigures;
-import dev.ordinal.client.ReplicaStatus;
+import dev.ordinal.client.admin.ReplicaStatus;
 import java.util.List;
 
 /**

@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.within;
 import dev.ordinal.client.ClientFigures;
 import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.OrderId;
-import dev.ordinal.client.ReplicaStatus;
 import dev.ordinal.client.Value;
+import dev.ordinal.client.admin.CommitTimes;
+import dev.ordinal.client.admin.ReplicaStatus;
+import dev.ordinal.client.admin.StoreSpace;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.HdrHistogram.Histogram;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
@@ -99,7 +103,7 @@ class BenchReportTest {
             new ReplicaStatus.Log(1, 1, 1, 0, 1 << 20),
             List.of(),
             new ReplicaStatus.Figures(
-                0, 0, 0, 0, figures.syncs, figures.bytes, 0, figures.cpuMicros, 1 << 20, 0));
+                0, 0, 0, 0, figures.syncs, figures.bytes, 0, figures.cpuMicros, 1 << 20, 0), "0.10", new StoreSpace(StoreSpace.Level.OK, 0, 1, 0, 0, 1, ""), Optional.empty(), new CommitTimes(0, Duration.ZERO));
     return new Sample(nanoTime, clientCpuMicros, new ClientFigures(0, 0, 0, 0), List.of(replica));
   }
 

@@ -13,6 +13,7 @@ import dev.ordinal.client.Condition;
 import dev.ordinal.client.ConditionalTransaction;
 import dev.ordinal.client.Consistency;
 import dev.ordinal.client.Evaluation;
+import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Lease;
@@ -20,7 +21,6 @@ import dev.ordinal.client.NotCommittedException;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
-import dev.ordinal.client.RecordStamp;
 import dev.ordinal.client.Refusal;
 import dev.ordinal.client.RefusalReason;
 import dev.ordinal.client.Row;
@@ -35,7 +35,6 @@ import dev.ordinal.server.testing.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -109,11 +108,12 @@ class ConditionalClientIT {
               all.value(NOT_EQUAL, ONE));
 
       assertThat(evaluate(check).succeeded()).isTrue();
-      assertThat(client.snapshot().leaseOf(key)).hasValue(lease.id());
-      assertThat(stampAfter(created).leases()).isEqualTo(Map.of(key, lease.id()));
+      assertThat(client.snapshot().get(key).orElseThrow().lease()).hasValue(lease.id());
+      assertThat(recordAfter(created).changes().getFirst().row().lease()).hasValue(lease.id());
       evaluate(Step.setTenure(key, Tenure.forever()));
-      assertThat(client.snapshot().leaseOf(key)).isEmpty();
-      assertThat(client.snapshot(Consistency.at(modified)).leaseOf(key)).hasValue(lease.id());
+      assertThat(client.snapshot().get(key).orElseThrow())
+.matches(row -> row.lease().isEmpty() && !row.hasTimeToLive());
+      assertThat(client.snapshot(Consistency.at(modified)).get(key).orElseThrow().lease()).hasValue(lease.id());
     }
     assertThat(client.snapshot().get(key).orElseThrow().value()).isEqualTo(TWO);
   }
@@ -150,7 +150,7 @@ class ConditionalClientIT {
             evaluate(Step.when(Condition.on(keys.getFirst()).value(EQUAL, largest)).then(keep))
                 .changed())
         .isTrue();
-    assertThat(stampAfter(order).leases()).isEmpty();
+    assertThat(recordAfter(order).changes()).allMatch(change -> change.row().lease().isEmpty());
     assertThat(client.snapshot().getAll(keys).values())
         .extracting(Row::value)
         .containsExactly(largest, largest);
@@ -177,11 +177,11 @@ class ConditionalClientIT {
     return client.evaluate(ConditionalTransaction.of(steps));
   }
 
-  private RecordStamp stampAfter(OrderId order) throws InterruptedException {
-    BlockingQueue<RecordStamp> stamps = new LinkedBlockingQueue<>();
-    Subscription.StampedHandler handler = (_, stamp) -> stamps.add(stamp);
-    try (Subscription _ = client.subscribe(order, List.of(), handler)) {
-      return stamps.take();
+  private JournalRecord recordAfter(OrderId order) throws InterruptedException {
+    BlockingQueue<JournalRecord> records = new LinkedBlockingQueue<>();
+    
+    try (Subscription _ = client.subscribe(order, List.of(), records::add)) {
+      return records.take();
     }
   }
 }

@@ -34,7 +34,7 @@ final class Conversation {
             OrdinalClient.builder(List.of(addresses))
                 .commitTimeout(patience)
                 .readTimeout(patience)
-                .connect();
+                .build();
         Mirror mirror = client.mirror(List.of(Key.of("talk/")))) {
       OrderId written = write(client);
       Mirror.View view = mirror.awaitOrder(written).get(1, TimeUnit.MINUTES);
@@ -42,8 +42,8 @@ final class Conversation {
       read(client, written);
       refuse(client, written);
       lock(client);
-      expect("members", client.membership().list().members().size(), addresses.length);
-      expect("holds", client.retention().status(addresses[0]).holds().size(), 0);
+      expect("members", client.admin().membership().list().members().size(), addresses.length);
+      expect("holds", client.admin().retention().status(addresses[0]).holds().size(), 0);
     }
   }
 

@@ -114,7 +114,7 @@ class MixedVersionsIT {
       awaitLevel(NEWEST, cluster.addresses(), client);
       assertThatAllAgreeUnder(3, cluster, client);
 
-      ReplicaProcess late = cluster.join(client.membership().list().cluster());
+      ReplicaProcess late = cluster.join(client.admin().membership().list().cluster());
       String refusal =
           "runs version %s, but the store is at feature level %s: start a newer"
               .formatted(RELEASED, NEWEST);
@@ -131,8 +131,8 @@ class MixedVersionsIT {
         .atMost(PATIENCE)
         .ignoreExceptions()
         .until(() -> {
-          client.membership().transferLeadership(leader);
-          return client.membership().list().leader() == leader;
+          client.admin().membership().transferLeadership(leader);
+          return client.admin().membership().list().leader() == leader;
         });
     Tenure hour = Tenure.limited(Duration.ofHours(1));
     Transaction put = Transaction.blind().put(Key.of("k"), Value.of("v" + leader), hour).build();

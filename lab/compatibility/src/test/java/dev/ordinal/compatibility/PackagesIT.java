@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.client.Key;
-import dev.ordinal.client.MemberList;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.client.admin.MemberList;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.local.ReplicaProcess;
@@ -93,14 +93,14 @@ class PackagesIT {
           await()
               .ignoreExceptions()
               .until(
-                  client.membership()::list,
+                  client.admin().membership()::list,
                   list -> list.members().stream().allMatch(PackagesIT::isReady));
       ReplicaProcess leader = cluster.replica(members.leader());
 
       leader.stop();
 
       assertThat(leader.output()).content().contains("has taken over the leadership", "stopped");
-      assertThat(client.membership().list().leader()).isNotIn(0, leader.node());
+      assertThat(client.admin().membership().list().leader()).isNotIn(0, leader.node());
     }
   }
 

@@ -2,21 +2,21 @@ package dev.ordinal.compatibility;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.ordinal.client.AccessRule;
-import dev.ordinal.client.AllocationRequest;
 import dev.ordinal.client.Consistency;
 import dev.ordinal.client.Counter;
+import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Lease;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.client.RetentionPolicy;
-import dev.ordinal.client.RetentionStatus;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.client.admin.AccessRule;
+import dev.ordinal.client.admin.RetentionPolicy;
+import dev.ordinal.client.admin.RetentionStatus;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.testbed.Ordinal;
@@ -112,26 +112,26 @@ final class Past {
   }
 
   static void configure(OrdinalClient client) {
-    client.retention().setPolicy(new RetentionPolicy(1_000_000, 1L << 30, Duration.ofDays(30)));
-    client.retention().hold("backup", OrderId.of(1), Duration.ZERO);
-    client.retention().hold("export", OrderId.of(10), Duration.ofDays(7));
+    client.admin().retention().setPolicy(new RetentionPolicy(1_000_000, 1L << 30, Duration.ofDays(30)));
+    client.admin().retention().hold("backup", OrderId.of(1), Duration.ZERO);
+    client.admin().retention().hold("export", OrderId.of(10), Duration.ofDays(7));
     List<AccessRule> role =
         List.of(
             new AccessRule.Grant("readers", AccessRule.Right.READ, Key.of("row/")),
             new AccessRule.Member("readers", "ann"));
-    client.access().change(role, List.of());
+    client.admin().access().change(role, List.of());
   }
 
   /** The retention policy, the holds and the access rules, one a line. */
   static List<String> settings(OrdinalClient client) {
-    RetentionStatus retention = client.retention().status();
+    RetentionStatus retention = client.admin().retention().status();
     RetentionPolicy policy = retention.policy();
     List<String> lines = new ArrayList<>();
     lines.add("policy %s %s %s".formatted(policy.ordersMax(), policy.bytesMax(), policy.ageMax()));
     for (RetentionStatus.Hold hold : retention.holds()) {
       lines.add("hold %s %s %s".formatted(hold.name(), hold.order().value(), hold.until()));
     }
-    client.access().rules().rules().forEach(rule -> lines.add("rule " + rule));
+    client.admin().access().rules().rules().forEach(rule -> lines.add("rule " + rule));
     return lines;
   }
 
@@ -166,7 +166,7 @@ final class Past {
     return "%s: %s, since %s%s".formatted(key, content, row.modifiedAt().value(), held);
   }
 
-  private static String text(AllocationRequest held) {
+  private static String text(Demand held) {
     String kind = held.isReserving() ? " reserved" : "";
     return held.pools().getFirst().text() + " " + new TreeMap<>(held.amounts().toMap()) + kind;
   }

@@ -35,7 +35,7 @@ final class PastCrash {
 
   static String digest(OrdinalClient client, long order) {
     String address = client.addresses().getFirst();
-    return HexFormat.of().formatHex(client.status(address, OrderId.of(order)).digest().toBytes());
+    return HexFormat.of().formatHex(client.admin().status(address, OrderId.of(order)).digest().toBytes());
   }
 
   /** {@code arguments[0]} is the folder of a release that has its programs. */

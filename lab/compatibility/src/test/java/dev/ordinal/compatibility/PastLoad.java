@@ -1,6 +1,5 @@
 package dev.ordinal.compatibility;
 
-import dev.ordinal.client.AllocationRequest;
 import dev.ordinal.client.Alternative;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Condition;
@@ -92,7 +91,7 @@ final class PastLoad {
     commit(Operation.allocate(Key.of("last/forced"), Value.of(""), five.forced()));
     Tenure leased = Tenure.leased(lease);
     commit(Operation.allocate(Key.of("last/waits"), Value.of(""), leased, five.reserving()));
-    AllocationRequest name = Demand.exclusive(List.of(Key.of("last/name")));
+    Demand name = Demand.exclusive(List.of(Key.of("last/name")));
     commit(Operation.allocate(Key.of("last/owner"), Value.of(""), name));
   }
 
@@ -147,7 +146,7 @@ final class PastLoad {
     };
   }
 
-  private AllocationRequest demand() {
+  private Demand demand() {
     int first = random.nextInt(POOLS);
     Demand plain =
         Demand.of(amounts(), Key.of("node/" + first), Key.of("node/" + (first + 1) % POOLS));

@@ -98,7 +98,7 @@ final class RecordedStore {
       OrderId now = client.snapshot().order();
       assertThat(Digests.at(client, cluster.addresses(), now, Duration.ofMinutes(1)).values())
           .as("digests of the replicas")
-          .containsOnly(client.status(cluster.addresses().getFirst(), now).digest());
+          .containsOnly(client.admin().status(cluster.addresses().getFirst(), now).digest());
       restoresWhole(
           release, cluster, client, written.stream().filter(row -> row.startsWith(last + " ")));
     }

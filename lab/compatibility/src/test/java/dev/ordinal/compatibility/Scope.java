@@ -4,7 +4,6 @@ import dev.ordinal.local.Launcher;
 import dev.ordinal.server.ServerMain;
 import dev.ordinal.testbed.Ordinal;
 import dev.ordinal.testbed.PlainJvm;
-import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,9 +18,6 @@ enum Scope {
   private static final String PROPERTY = "ordinal.scope";
 
   static final Scope CURRENT = valueOf(System.getProperty(PROPERTY, ALL.name()));
-
-  private static final List<String> STORE_PACKAGES =
-      List.of("dev.ordinal.client.", "dev.ordinal.embedded.");
 
   /** The commands that need the cluster half. */
   private static final Set<String> CLUSTER_COMMANDS =
@@ -45,10 +41,6 @@ enum Scope {
   private static final Pattern CLUSTER_RIGHT =
       Pattern.compile(
           "option ordinal access \\w+ --(agent|exec|schedule|team|use-.*|.*-(cluster|family))");
-
-  boolean hasType(String name) {
-    return this == ALL || STORE_PACKAGES.stream().anyMatch(name::startsWith);
-  }
 
   /** Takes the first word after {@code ordinal}. */
   boolean hasCommand(String name) {

@@ -282,7 +282,7 @@ final class BackupRun implements AutoCloseable {
           BackupSnapshot.open(open(), new MomentArgument.AtOrder(order), _ -> {})) {
         past.scan(
             Key.of(RewindableStore.PREFIX),
-            info -> rows.put(info.row().key().text(), info.row().value().text()));
+            row -> rows.put(row.key().text(), row.value().text()));
       }
       assertThat(rows).as("order ID %d", order).isEqualTo(store.at(order).rows());
     }

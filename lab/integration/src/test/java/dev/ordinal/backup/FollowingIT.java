@@ -78,15 +78,15 @@ class FollowingIT {
       Files.write(saved().resolve("head"), oldHead);
       put(client);
       long missed = put(client);
-      var _ = client.retention().moveFloor(OrderId.of(missed));
+      var _ = client.admin().retention().moveFloor(OrderId.of(missed));
       try (Following second = follow(store, Following.USUAL)) {
         second.awaitOrder(missed);
         assertThat(second.said()).doesNotContain("saved");
       }
 
-      var _ = client.retention().release(client.retention().status().holds().getFirst().name());
+      var _ = client.admin().retention().release(client.admin().retention().status().holds().getFirst().name());
       put(client);
-      var _ = client.retention().moveFloor(OrderId.of(put(client)));
+      var _ = client.admin().retention().moveFloor(OrderId.of(put(client)));
       try (Following third = follow(store, Following.USUAL)) {
         assertThat(third.said())
             .contains("cannot send the changes after order ID " + missed, "saved");
@@ -247,7 +247,7 @@ class FollowingIT {
             .until(() -> put(client) > 0 && older.said().contains("another process now follows"));
         long last = put(client);
         newer.awaitOrder(last);
-        await().until(() -> client.retention().status().holds().getFirst().order().value() == last);
+        await().until(() -> client.admin().retention().status().holds().getFirst().order().value() == last);
       }
       assertThat(verifiedListing().get("restorable")).hasSize(1);
     }

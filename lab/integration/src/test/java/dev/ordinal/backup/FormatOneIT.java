@@ -96,7 +96,7 @@ class FormatOneIT {
             BackupSnapshot.open(archive, new MomentArgument.Latest(), _ -> {})) {
       latest.scan(
           Key.of("fruit/"),
-          info -> rows.add("%s=%s".formatted(info.row().key().text(), info.row().value().text())));
+          row -> rows.add("%s=%s".formatted(row.key().text(), row.value().text())));
     }
     assertThat(rows).containsExactly("fruit/apple=green", "fruit/cherry=red");
     assertThat(backup("verify", SAMPLE, "--key-file", KEY).endedWith(0))

@@ -102,8 +102,8 @@ final class RewindableStore implements AutoCloseable {
   }
 
   void dropHoldsAndPast() {
-    client.retention().status().holds().forEach(hold -> client.retention().release(hold.name()));
-    var _ = client.retention().moveFloor(OrderId.of(order()));
+    client.admin().retention().status().holds().forEach(hold -> client.admin().retention().release(hold.name()));
+    var _ = client.admin().retention().moveFloor(OrderId.of(order()));
   }
 
   Disk formatted() {

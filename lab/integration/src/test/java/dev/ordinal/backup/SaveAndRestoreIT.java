@@ -112,7 +112,7 @@ class SaveAndRestoreIT {
     try (Archive archive = Archive.open(new FolderDestination(backup), null);
         BackupSnapshot past =
             BackupSnapshot.open(archive, new MomentArgument.AtOrder(order), _ -> {})) {
-      past.scan(ALL, info -> rows.add(info.row()));
+      past.scan(ALL, row -> rows.add(row));
     }
     return rows;
   }

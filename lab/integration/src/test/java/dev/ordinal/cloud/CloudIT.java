@@ -3,9 +3,9 @@ package dev.ordinal.cloud;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.ordinal.client.JournalRange;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.admin.JournalRange;
 import dev.ordinal.embedded.EmbeddedStore;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.model.Service;
@@ -93,11 +93,7 @@ class CloudIT {
 
   private static List<String> committers(ClusterStore clusters) {
     List<String> names = new ArrayList<>();
-    new JournalRange(OrderId.NONE, OrderId.of(clusters.current().order()), List.of())
-        .forEach(
-            clusters.client(),
-            Duration.ofMinutes(1),
-            (record, _) ->
+    clusters.client().admin().read(new JournalRange(OrderId.NONE, OrderId.of(clusters.current().order()), List.of()), Duration.ofMinutes(1), record ->
                 Optional.ofNullable(record.labels().get(ClusterStore.SCHEDULER_LABEL))
                     .ifPresent(names::add));
     return names;

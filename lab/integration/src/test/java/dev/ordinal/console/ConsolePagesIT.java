@@ -353,7 +353,7 @@ class ConsolePagesIT {
     } finally {
       others.forEach(Lease::close);
     }
-    assertThat(client.leases().describe(1)).isEmpty();
+    assertThat(client.admin().leases().describe(1)).isEmpty();
   }
 
   @Test

@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.ordinal.client.AccessRule;
-import dev.ordinal.client.AccessRule.Right;
-import dev.ordinal.client.AllocateGrant;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
@@ -14,6 +11,8 @@ import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.client.admin.AccessRule;
+import dev.ordinal.client.admin.AccessRule.Right;
 import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.console.page.PageTable;
@@ -115,7 +114,7 @@ class LoginIT {
     List<AccessRule> rules = new ArrayList<>(List.of(new AccessRule.Member(identity, identity)));
     Stream.of(rights)
         .forEach(right -> rules.add(new AccessRule.Grant(identity, right, Key.of(prefix))));
-    boss.access().change(rules, List.of());
+    boss.admin().access().change(rules, List.of());
   }
 
   private static Visitor with(TlsSettings tls) {
@@ -221,9 +220,7 @@ class LoginIT {
     boss.commit(rows.build()).orThrow();
     grant("team", "team/", Right.READ);
     grant("team", "team/6", Right.READ);
-    boss.access()
-        .entries()
-        .apply(List.of(new AllocateGrant("team", Key.of("node/"))), List.of(), false);
+    boss.admin().access().change(List.of(new AccessRule.Grant("team", AccessRule.Right.ALLOCATE, Key.of("node/"))), List.of());
 
     try (Visitor team = loggedIn("team")) {
       assertThat(team.view("pools").toString()).contains("node/a").doesNotContain("quota");
@@ -306,7 +303,7 @@ class LoginIT {
     grant("leaver", "shop/", Right.READ);
     try (Visitor leaver = loggedIn("leaver");
         Stream<String> events = leaver.follow("live").body()) {
-      boss.access().change(List.of(), List.of(new AccessRule.Member("leaver", "leaver")));
+      boss.admin().access().change(List.of(), List.of(new AccessRule.Member("leaver", "leaver")));
       assertThat(events.limit(300)).anyMatch(line -> line.contains("leaver has no rights"));
       assertThat(leaver.status("data")).isEqualTo(401);
     }

@@ -126,7 +126,7 @@ class PastMomentsIT {
     await().until(() -> visitor.view("pulse").at("/history/oldest").asLong(-1) == 0);
     assertThat(tasks("&at=" + dropped)).isEqualTo(1);
 
-    var _ = client.retention().moveFloor(OrderId.of(now()));
+    var _ = client.admin().retention().moveFloor(OrderId.of(now()));
 
     await()
         .until(() -> visitor.get("/api/fleet?cluster=default&at=" + dropped).statusCode() == 410);

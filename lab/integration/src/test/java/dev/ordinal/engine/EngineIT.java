@@ -7,6 +7,7 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Transaction;
+import dev.ordinal.client.TransactionId;
 import dev.ordinal.client.Value;
 import dev.ordinal.engine.commit.LaunchTransaction;
 import dev.ordinal.engine.planning.ItemPlanner;
@@ -333,7 +334,7 @@ class EngineIT {
     scheduler.pipeline.flush();
     assertThatThrownBy(() ->
             scheduler.pipeline.answered(
-                scheduler.unsent.remove(), new Outcome.Unknown(1, 1, "lost")))
+                scheduler.unsent.remove(), new Outcome.Unknown(Optional.of(new TransactionId(1, 1)), "lost")))
         .hasMessageContaining("did not answer");
   }
 

@@ -139,7 +139,7 @@ class WebhookIT {
       EcsClient ecs = new EcsClient(manager.port());
       register(ecs);
       OrderId last = client.snapshot().order();
-      long floor = client.retention().moveFloor(last).range().floor().value();
+      long floor = client.admin().retention().moveFloor(last).range().floor().value();
       String kept = register(ecs);
       ecs.ask("PUT", "/webhooks/late", wanted(", 'after': 1"));
       await().until(() -> !receiver.events().isEmpty());

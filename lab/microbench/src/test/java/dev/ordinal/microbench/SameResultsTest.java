@@ -2,7 +2,6 @@ package dev.ordinal.microbench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.client.RecordDecoderBenchmark;
 import dev.ordinal.journal.codec.TransactionDecoderBenchmark;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;

@@ -164,7 +164,7 @@ class LastingFaultsIT {
           }
         });
     assertStreamsAdvance();
-    var _ = reader.membership().list();
+    var _ = reader.admin().membership().list();
   }
 
   private ClientBuilder at(int node) {

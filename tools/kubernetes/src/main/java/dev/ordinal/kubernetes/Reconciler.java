@@ -2,7 +2,7 @@ package dev.ordinal.kubernetes;
 
 import com.google.common.collect.Iterables;
 import dev.ordinal.client.Outcome;
-import dev.ordinal.client.PoolDiagnosis;
+import dev.ordinal.client.PoolRefusal;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.kubernetes.metrics.WebhookMetrics;
 import dev.ordinal.kubernetes.plan.Correction;
@@ -292,8 +292,8 @@ final class Reconciler implements AutoCloseable {
 
   /** One pool that cannot take another dimension must not keep the copy from becoming ready. */
   private boolean isDone(Subject subject, Outcome outcome) {
-    Optional<PoolDiagnosis> tooLarge =
-        outcome.poolDiagnosis(0).filter(PoolDiagnosis::isPoolTooLarge);
+    Optional<PoolRefusal> tooLarge =
+        outcome.poolRefusal(0).filter(why -> why.problem() == PoolRefusal.Problem.TOO_LARGE);
     if (tooLarge.isPresent()) {
       countFailure.run();
       LOG.warn("cannot record {}: {}", subject, tooLarge.get());

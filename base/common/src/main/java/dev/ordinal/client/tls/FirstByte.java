@@ -46,7 +46,7 @@ public abstract class FirstByte extends ByteToMessageDecoder {
       return;
     }
     in.skipBytes(in.readableBytes());
-    var unused =
+    var _ =
         context
             .writeAndFlush(Unpooled.wrappedBuffer(refusal))
             .addListener(ChannelFutureListener.CLOSE);

@@ -51,7 +51,7 @@ final class VerbAttribution {
 
   private static String identity(OrdinalClient client) {
     try {
-      return client.access().rules().identity();
+      return client.admin().access().rules().identity();
     } catch (OrdinalException failure) {
       if (failure.kind() != OrdinalException.Kind.INVALID) {
         throw failure;

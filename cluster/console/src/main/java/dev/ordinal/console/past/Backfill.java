@@ -1,7 +1,6 @@
 package dev.ordinal.console.past;
 
 import dev.ordinal.client.Change;
-import dev.ordinal.client.Content;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
@@ -84,11 +83,8 @@ final class Backfill<T> {
       Map<Key, Optional<Row>> replaced = new LinkedHashMap<>();
       for (Change change : record.changes()) {
         Key key = change.key();
-        Content content = change.content();
-        Row old =
-            content == null
-                ? current.remove(key)
-                : current.put(key, new Row(key, content, record.order()));
+        Row row = change.row();
+ Row old = row == null ? current.remove(key) : current.put(key, row);
         replaced.put(key, Optional.ofNullable(old));
       }
       all.add(replaced);

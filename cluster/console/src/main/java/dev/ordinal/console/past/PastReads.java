@@ -3,13 +3,13 @@ package dev.ordinal.console.past;
 import com.google.common.collect.Lists;
 import dev.ordinal.client.Consistency;
 import dev.ordinal.client.HistoryId;
-import dev.ordinal.client.JournalRange;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
+import dev.ordinal.client.admin.JournalRange;
 import dev.ordinal.manager.catalog.ArchiveKeys;
 import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.catalog.StoreErrors;
@@ -57,18 +57,13 @@ final class PastReads {
 
   static void records(
       OrdinalClient client, OrderId after, OrderId through, Consumer<JournalRecord> reader) {
-    new JournalRange(after, through, List.of(Keys.ROOT))
-        .forEach(client, PATIENCE, (record, _) -> reader.accept(mirrored(record)));
+    client.admin().read(new JournalRange(after, through, List.of(Keys.ROOT)), PATIENCE, record -> reader.accept(mirrored(record)));
   }
 
   private static JournalRecord mirrored(JournalRecord record) {
-    return new JournalRecord(
-        record.order(),
-        record.author(),
-        record.labels(),
+    return record.withChanges(
         record.changes().stream()
             .filter(change -> !change.key().startsWith(ArchiveKeys.ROOT))
-            .toList(),
-        record.digest());
+            .toList());
   }
 }

@@ -5,6 +5,7 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Refusal;
+import dev.ordinal.client.RefusalReason;
 import dev.ordinal.manager.catalog.ArchiveKeys;
 import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.catalog.Launch;
@@ -41,7 +42,7 @@ final class LaunchOutcome {
   /** Returns how many order IDs the plan was behind, if the store has judged it. */
   private OptionalLong read(Outcome outcome) {
     return switch (outcome) {
-      case Outcome.Committed(OrderId order, List<GroupOutcome> groups) -> {
+      case Outcome.Committed(OrderId order, List<GroupOutcome> groups, _) -> {
         for (int index = 0; index < groups.size(); index++) {
           placed += groups.get(index).isAccepted() ? launches(index).size() : 0;
         }
@@ -73,27 +74,26 @@ final class LaunchOutcome {
 
   private void readRefusals(List<GroupOutcome> groups, long validatedAt) {
     for (int index = 0; index < groups.size(); index++) {
-      if (groups.get(index) instanceof GroupOutcome.Refused(Refusal refusal)
+      if (groups.get(index) instanceof Refusal refusal
           && !launches(index).isEmpty()
           && !isOfPremise(refusal)) {
         Conflict conflict = conflict(refusal);
-        Key key = refusal.key();
-        long order = refusal.order().equals(OrderId.NONE) ? validatedAt : refusal.order().value();
+        long order = refusal.reason() instanceof RefusalReason.Conflict lost ? lost.order().value() : validatedAt;
         refused.add(new LaunchTally.Refused(culprit(launches(index), refusal).task(), conflict));
-        losses.add(new SchedulerFigures.Loss(key == null ? "" : key.text(), conflict, order));
+        losses.add(new SchedulerFigures.Loss(refusal.key().map(Key::text).orElse(""), conflict, order));
       }
     }
   }
 
   /** A conflict on a scheduler's own rows does not count as a conflict about an instance. */
   private static boolean isOfPremise(Refusal refusal) {
-    Key key = refusal.range() == null ? refusal.key() : refusal.range().start();
+    Key key = refusal.reason() instanceof RefusalReason.RangeChanged changed ? changed.range().start() : refusal.key().orElse(null);
     return refusal.isConflict() && key != null && !Keys.INSTANCES.has(key) && !Keys.PLACED.has(key);
   }
 
   /** Returns the launch of a group whose instance the refusal names, or else the first. */
   private static Launch culprit(List<Launch> launches, Refusal refusal) {
-    List<String> names = refusal.key() == null ? List.of() : Keys.parts(refusal.key());
+    List<String> names = refusal.key().map(Keys::parts).orElse(List.of());
     return launches.stream()
         .filter(launch -> names.contains(launch.task().instanceId()))
         .findFirst()
@@ -102,25 +102,17 @@ final class LaunchOutcome {
 
   /** Returns the conflict behind a refusal of this group. */
   private static Conflict conflict(Refusal refusal) {
-    Key key = refusal.key();
+    Key key = refusal.key().orElse(null);
     if (key != null && Keys.GPUS.under().contains(key)) {
       return Conflict.ROOM;
     }
-    return switch (refusal.kind()) {
-      case BOUND -> Conflict.ROOM;
-      case PHANTOM -> Conflict.TASKS;
-      case NOT_A_COUNTER -> Conflict.INSTANCE;
-      case GUARD -> guarded(refusal.key());
-      case WRITE, DELETE -> isOfInstance(refusal.key()) ? Conflict.INSTANCE : Conflict.OTHER;
-      case JOURNAL_MOVED,
-          IS_A_COUNTER,
-          COUNTER_EXISTS,
-          INITIAL_OUT_OF_BOUNDS,
-          RANGE_TOO_LARGE,
-          LEASE_ENDED,
-          LEASE_FULL,
-          UNRECOGNIZED ->
-          Conflict.OTHER;
+    return switch (refusal.reason()) {
+      case RefusalReason.OutOfBounds _ -> Conflict.ROOM;
+      case RefusalReason.RangeChanged _ -> Conflict.TASKS;
+      case RefusalReason.NotACounter _ -> Conflict.INSTANCE;
+      case RefusalReason.GuardFailed _, RefusalReason.CounterGuardFailed _ -> guarded(key);
+      case RefusalReason.Written _, RefusalReason.Deleted _ -> isOfInstance(key) ? Conflict.INSTANCE : Conflict.OTHER;
+      default -> Conflict.OTHER;
     };
   }
 

@@ -9,6 +9,7 @@ import dev.ordinal.client.Operation;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Policy;
 import dev.ordinal.client.Refusal;
+import dev.ordinal.client.RefusalReason;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.manager.catalog.ArchiveKeys;
 import dev.ordinal.manager.catalog.Attribution;
@@ -188,8 +189,7 @@ public final class LaunchTransaction {
         };
     Set<String> ids = new HashSet<>();
     for (GroupOutcome group : groups) {
-      if (group instanceof GroupOutcome.Refused(Refusal why)
-          && why.key() != null
+      if (group instanceof Refusal(RefusalReason.OnKey why, _)
           && why.key().startsWith(ArchiveKeys.ROOT)) {
         ids.add(Keys.last(why.key()));
       }

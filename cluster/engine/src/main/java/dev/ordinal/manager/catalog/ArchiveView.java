@@ -69,7 +69,7 @@ record ArchiveView(ReadView live, ArchiveReader archive) implements ReadView {
   }
 
   private static Row restored(Row row) {
-    return new Row(ArchiveKeys.live(row.key()), row.content(), row.modifiedAt());
+    return row.withKey(ArchiveKeys.live(row.key()));
   }
 
   @Override

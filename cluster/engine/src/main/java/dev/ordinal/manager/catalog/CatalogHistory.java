@@ -36,7 +36,7 @@ public final class CatalogHistory<T> {
   }
 
   public long floor() {
-    return client.retention().status().range().floor().value();
+    return client.admin().retention().status().range().floor().value();
   }
 
   public Coverage coverage() {

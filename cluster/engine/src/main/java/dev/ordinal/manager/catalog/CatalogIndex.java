@@ -1,7 +1,6 @@
 package dev.ordinal.manager.catalog;
 
 import dev.ordinal.client.Change;
-import dev.ordinal.client.Content;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Mirror;
@@ -100,9 +99,7 @@ final class CatalogIndex implements Consumer<MirrorEvent> {
       if (JOBS.contains(change.key())) {
         jobs += (change.isDeletion() ? 0 : 1) - (known.view().get(change.key()).isEmpty() ? 0 : 1);
       }
-      Content content = change.content();
-      update.changed(
-          change.key(), content == null ? null : new Row(change.key(), content, view.order()));
+      update.changed(change.key(), change.row());
     }
     Known next = new Known(view, update.finish(), update.touched(), jobs);
     changes.stream().filter(Change::isDeletion).map(Change::key).forEach(documents::forget);

@@ -2,7 +2,6 @@ package dev.ordinal.manager.catalog;
 
 import com.google.common.base.Suppliers;
 import dev.ordinal.client.Change;
-import dev.ordinal.client.Content;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalException;
@@ -75,15 +74,15 @@ final class ChangeReader implements Subscription.Handler {
     List<Task> unplaced = new ArrayList<>();
     SortedSet<InstanceName> names = Keys.instancesOf(record.changes().stream().map(Change::key));
     for (Change change : record.changes()) {
-      Content content = change.content();
-      if (content != null && Keys.isTask(change.key())) {
+      Row row = change.row();
+      if (row != null && Keys.isTask(change.key())) {
         documents
-            .tryRead(new Row(change.key(), content, record.order()), Task.class)
+            .tryRead(row, Task.class)
             .ifPresent(tasks::add);
-      } else if (content != null && UnplacedRows.has(change.key())) {
+      } else if (row != null && UnplacedRows.has(change.key())) {
         documents
-            .tryRead(new Row(change.key(), content, record.order()), UnplacedTask.class)
-            .ifPresent(row -> unplaced.add(row.task()));
+            .tryRead(row, UnplacedTask.class)
+            .ifPresent(found -> unplaced.add(found.task()));
       }
     }
     return new Changed(

@@ -235,7 +235,7 @@ public final class ClusterStore implements Clusters, AutoCloseable {
 
   /** Whether the store still has all changes after {@code order}. */
   public boolean hasAllAfter(long order) {
-    RetainedRange retained = client.retention().status().range();
+    RetainedRange retained = client.admin().retention().status().range();
     return order >= retained.floor().value() && order <= current().order();
   }
 
@@ -460,7 +460,7 @@ public final class ClusterStore implements Clusters, AutoCloseable {
   @Internal
   public boolean isDone(Outcome outcome) {
     return switch (outcome) {
-      case Outcome.Committed(OrderId order, List<GroupOutcome> groups) -> {
+      case Outcome.Committed(OrderId order, List<GroupOutcome> groups, _) -> {
         Catalog _ = await(order.value());
         yield groups.stream().allMatch(GroupOutcome::isAccepted);
       }

@@ -3,7 +3,7 @@ package dev.ordinal.manager.catalog;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Multimaps;
 import com.google.common.collect.SetMultimap;
-import dev.ordinal.client.AccessRule;
+import dev.ordinal.client.admin.AccessRule;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
@@ -78,11 +78,7 @@ public final class GrantedRights {
   private static List<String> prefixes(List<AccessRule.Grant> grants, boolean toWrite) {
     return grants.stream()
         .filter(grant ->
-            switch (grant.right()) {
-              case ADMIN, WRITE -> true;
-              case READ -> !toWrite;
-              case SUBSCRIBE -> false;
-            })
+            grant.right().includes(toWrite ? AccessRule.Right.WRITE : AccessRule.Right.READ))
         .map(grant ->
             grant.prefix() == null
                 ? ""

@@ -10,7 +10,6 @@ import dev.ordinal.client.OrderId;
 import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.TransactionView;
-import dev.ordinal.client.Value;
 import dev.ordinal.common.Internal;
 import java.util.Collection;
 import java.util.HashSet;
@@ -82,39 +81,25 @@ public final class GroupView implements TransactionView {
   }
 
   @Override
-  public void put(Key key, Value value) {
-    valueBytes += value.size();
-    operation(Operation.put(key, value));
+  public TransactionView operation(Operation operation) {
+ operations++;
+ valueBytes += operation instanceof Operation.Put put ? put.value().size() : 0;
+ group.operation(operation);
+ return this;
   }
 
   @Override
-  public void delete(Key key) {
-    operation(Operation.delete(key));
+  public TransactionView require(Guard guard) {
+ group.require(guard);
+ return this;
   }
 
   @Override
-  public void deleteRange(KeyRange range) {
-    operation(Operation.deleteRange(range));
-  }
-
-  @Override
-  public void add(Key key, long delta) {
-    operation(Operation.add(key, delta));
-  }
-
-  @Override
-  public void operation(Operation operation) {
-    operations++;
-    group.operation(operation);
-  }
-
-  @Override
-  public void require(Guard guard) {
-    group.require(guard);
-  }
-
-  @Override
-  public void label(String name, String value) {
+  public TransactionView label(String name, String value) {
     throw new UnsupportedOperationException("a label belongs to the whole transaction");
   }
+
+  /** Its reads always return the rows from before the transaction. */
+  @Override
+  public void allowReadsOfOldState() {}
 }

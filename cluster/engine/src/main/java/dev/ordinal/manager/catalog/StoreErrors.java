@@ -2,7 +2,7 @@ package dev.ordinal.manager.catalog;
 
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Outcome;
-import dev.ordinal.client.Refusal;
+import dev.ordinal.client.RefusalReason;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.EcsException;
 import java.time.Duration;
@@ -31,8 +31,8 @@ public final class StoreErrors {
   @Internal
   public static boolean lacksLease(Outcome outcome) {
     return outcome instanceof Outcome.Refused refused
-        ? refused.refusals().stream().anyMatch(each -> each.kind() == Refusal.Kind.LEASE_FULL)
-        : outcome instanceof Outcome.NotAccepted(String why) && NO_LEASE.matcher(why).find();
+        ? refused.refusals().stream().anyMatch(each -> each.reason() instanceof RefusalReason.LeaseFull)
+        : outcome instanceof Outcome.NotAccepted(_, String why) && NO_LEASE.matcher(why).find();
   }
 
   /** The same for the error of a change. */
@@ -56,7 +56,7 @@ public final class StoreErrors {
   }
 
   private static boolean isAtLimit(Outcome.Refused refused) {
-    return refused.refusals().stream().anyMatch(each -> each.kind() == Refusal.Kind.BOUND);
+    return refused.refusals().stream().anyMatch(each -> each.reason() instanceof RefusalReason.OutOfBounds);
   }
 
   static EcsException failed(OrdinalException failure) {

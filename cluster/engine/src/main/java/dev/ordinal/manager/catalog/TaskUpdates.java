@@ -5,6 +5,7 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Policy;
 import dev.ordinal.client.Refusal;
+import dev.ordinal.client.RefusalReason;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.catalog.Touched.Name;
@@ -273,8 +274,8 @@ public final class TaskUpdates {
     if (outcome.isAccepted()) {
       stored.increment();
       update.done.complete(null);
-    } else if (outcome instanceof GroupOutcome.Refused(Refusal why) && !why.isConflict()) {
-      if (update.keepsRoom && why.kind() == Refusal.Kind.LEASE_FULL) {
+    } else if (outcome instanceof Refusal why && !why.isConflict()) {
+      if (update.keepsRoom && why.reason() instanceof RefusalReason.LeaseFull) {
         update.mayKeepRoom = false;
       } else if (update.wasRefused) {
         update.done.completeExceptionally(StoreErrors.refused(why.toString()));

@@ -45,11 +45,15 @@ public record TransactionSize(int groups, int ranges, int parts, long bytes) {
       bytes += bytes(alternative.guards());
       for (Operation operation : alternative.operations()) {
         bytes += bytes(operation.key());
-        if (operation instanceof Operation.Put put) {
-          bytes += put.value().size();
-        } else if (operation instanceof Operation.DeleteRange deletion) {
-          bytes += bytes(deletion.range());
-          ranges++;
+        switch (operation) {
+          case Operation.Put put -> bytes += put.value().size();
+          case Operation.Update update -> bytes += update.value().size();
+          case Operation.Allocate allocate -> bytes += allocate.value().size();
+          case Operation.DeleteRange deletion -> {
+            bytes += bytes(deletion.range());
+            ranges++;
+          }
+          default -> {}
         }
       }
     }

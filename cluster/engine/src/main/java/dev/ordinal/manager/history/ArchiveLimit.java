@@ -2,8 +2,8 @@ package dev.ordinal.manager.history;
 
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
-import dev.ordinal.client.ReplicaHealth;
-import dev.ordinal.client.StoreSpace;
+import dev.ordinal.client.admin.ReplicaStatus;
+import dev.ordinal.client.admin.StoreSpace;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.Shelf;
@@ -53,7 +53,7 @@ public record ArchiveLimit(long bytes) {
 
   private static Optional<StoreSpace> space(OrdinalClient client, String address) {
     try {
-      return client.health(address).map(ReplicaHealth::space);
+      return client.health(address).map(ReplicaStatus::space);
     } catch (OrdinalException down) {
       return Optional.empty();
     }

@@ -1,9 +1,9 @@
 package dev.ordinal.manager.program;
 
 import com.google.common.collect.Iterables;
-import dev.ordinal.client.AccessControl;
-import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.admin.AccessControl;
+import dev.ordinal.client.admin.AccessRule;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.access.VoidingRights;
 import java.nio.charset.StandardCharsets;

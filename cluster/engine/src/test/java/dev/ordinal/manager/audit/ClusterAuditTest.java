@@ -8,6 +8,7 @@ import dev.ordinal.client.Counter;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
+import dev.ordinal.client.Row;
 import dev.ordinal.client.Value;
 import dev.ordinal.manager.audit.RuleViolation.Kind;
 import dev.ordinal.manager.model.Task;
@@ -128,7 +129,7 @@ class ClusterAuditTest {
   private List<RuleViolation> commit() {
     List<Change> changes = new ArrayList<>();
     next.forEach(
-        (key, content) -> changes.add(new Change(Key.of("ecs/" + key), content, OrderId.NONE)));
+        (key, content) -> changes.add(change(Key.of("ecs/" + key), content)));
     next.clear();
     order++;
     return audit.after(
@@ -136,8 +137,7 @@ class ClusterAuditTest {
             OrderId.of(order),
             new JournalRecord.Author(order, 0, 0),
             Map.of(),
-            changes,
-            Value.of("")));
+            changes, Value.of(""), Optional.empty(), Optional.empty()));
   }
 
   private void assertBroken(Kind kind) {
@@ -327,4 +327,8 @@ class ClusterAuditTest {
     count("pending", 1);
     assertBroken(Kind.PARTED);
   }
+
+  private Change change(Key key, @Nullable Content content) {
+ return new Change(key, content == null ? null : Row.of(key, content, OrderId.of(order + 1)), OrderId.NONE);
+ }
 }

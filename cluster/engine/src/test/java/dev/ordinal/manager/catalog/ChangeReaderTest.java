@@ -6,10 +6,12 @@ import dev.ordinal.client.Change;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
+import dev.ordinal.client.Row;
 import dev.ordinal.client.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** What is told of the journal, without a store. */
@@ -51,7 +53,6 @@ class ChangeReaderTest {
         OrderId.of(order),
         new JournalRecord.Author(order, 0, 0),
         Map.of(),
-        List.of(new Change(Key.of(key), Value.of("{}"), OrderId.NONE)),
-        Value.of(""));
+        List.of(new Change(Key.of(key), Row.of(Key.of(key), Value.of("{}"), OrderId.of(order)), OrderId.NONE)), Value.of(""), Optional.empty(), Optional.empty());
   }
 }

@@ -2,7 +2,7 @@ package dev.ordinal.manager.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.client.StoreSpace;
+import dev.ordinal.client.admin.StoreSpace;
 import dev.ordinal.manager.catalog.EndedTask;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.model.Moment;

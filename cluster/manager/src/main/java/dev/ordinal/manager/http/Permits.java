@@ -1,8 +1,8 @@
 package dev.ordinal.manager.http;
 
-import dev.ordinal.client.AccessControl;
-import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.OrdinalException;
+import dev.ordinal.client.admin.AccessControl;
+import dev.ordinal.client.admin.AccessRule;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.GrantedRights;
 import dev.ordinal.manager.model.EcsException;

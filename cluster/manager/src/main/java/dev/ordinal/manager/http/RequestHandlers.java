@@ -1,7 +1,7 @@
 package dev.ordinal.manager.http;
 
 import dev.ordinal.batch.protocol.SessionTable;
-import dev.ordinal.client.AccessRule;
+import dev.ordinal.client.admin.AccessRule;
 import dev.ordinal.http.HttpListener;
 import dev.ordinal.manager.agents.AgentLink;
 import dev.ordinal.manager.agents.AgentSession;
@@ -40,7 +40,7 @@ public final class RequestHandlers {
     this.site = site;
     this.services = services;
     this.schedulers = schedulers;
-    this.authorizer = new Authorizer(keys, new Permits(site.store().client().access()));
+    this.authorizer = new Authorizer(keys, new Permits(site.store().client().admin().access()));
     this.log = log;
     this.api = new ApiHandler(site, services.agents(), schedulers, authorizer, log);
     this.agents =

@@ -1,7 +1,7 @@
 package dev.ordinal.manager.timers;
 
 import dev.ordinal.batch.JobHostRight;
-import dev.ordinal.client.AccessRule;
+import dev.ordinal.client.admin.AccessRule;
 import dev.ordinal.manager.access.Team;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;

@@ -2,9 +2,9 @@ package dev.ordinal.manager.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.client.AccessRule;
-import dev.ordinal.client.AccessRule.Right;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.admin.AccessRule;
+import dev.ordinal.client.admin.AccessRule.Right;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.GrantedRights;

@@ -30,7 +30,7 @@ public final class VoidingRights {
   private record Grant(String role, String right, String prefix) {
     boolean gives(ClusterRight wanted, String name) {
       return wanted.path(name).startsWith(prefix)
-          && right.matches(wanted.needsWrite() ? "admin|write" : "admin|write|read");
+          && right.matches(wanted.needsWrite() ? "admin|write" : "admin|write|allocate|read");
     }
 
     boolean letsSubmit() {

@@ -1,8 +1,8 @@
 package dev.ordinal.node.enrol;
 
 import com.google.common.util.concurrent.RateLimiter;
-import dev.ordinal.client.MemberList;
 import dev.ordinal.client.ReadView;
+import dev.ordinal.client.admin.MemberList;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.node.backup.LogEnd;
 import dev.ordinal.node.folder.Endpoints;
@@ -69,7 +69,7 @@ final class JoinService {
   /** The replica tells that also without a majority. */
   LogEnd logEnd() {
     String replica = server.settings().endpoints().address(Port.CLIENTS);
-    return new LogEnd(server.history(), server.client().status(replica).log().length());
+    return new LogEnd(server.history(), server.client().admin().status(replica).log().length());
   }
 
   Messages.Welcome join(Messages.Join request) {
@@ -134,7 +134,7 @@ final class JoinService {
 
   /** An operator may have added replicas by hand. */
   private int afterAllMembers() {
-    return server.client().membership().list().members().stream()
+    return server.client().admin().membership().list().members().stream()
             .mapToInt(MemberList.Member::node)
             .max()
             .orElse(0)

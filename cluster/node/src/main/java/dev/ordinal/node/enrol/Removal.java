@@ -1,6 +1,6 @@
 package dev.ordinal.node.enrol;
 
-import dev.ordinal.client.MemberChange;
+import dev.ordinal.client.admin.MemberChange;
 import dev.ordinal.manager.catalog.SnapshotCatalog;
 import dev.ordinal.node.folder.Role;
 import dev.ordinal.node.registry.Administrators;
@@ -21,7 +21,7 @@ record Removal(ServerAccess server, Machine machine) {
    */
   Messages.Progress advance(boolean force, boolean isAlive) throws InterruptedException {
     if (machine.role() == Role.SERVER) {
-      var _ = server.client().membership().tryOut(memberChange());
+      var _ = server.client().admin().membership().tryOut(memberChange());
     }
 
     Optional<Instances.Instance> instance =
@@ -41,7 +41,7 @@ record Removal(ServerAccess server, Machine machine) {
       server.instances().deregister(instance.get());
     }
     if (machine.role() == Role.SERVER) {
-      var _ = server.client().membership().change(memberChange());
+      var _ = server.client().admin().membership().change(memberChange());
       server
           .grants()
           .revoke(identity ->
@@ -86,7 +86,7 @@ record Removal(ServerAccess server, Machine machine) {
 
   private MemberChange memberChange() {
     return Voters.removal(
-        server.client().membership().list().members(),
+        server.client().admin().membership().list().members(),
         Machines.replicas(server.client().snapshot()),
         machine.replica());
   }

@@ -1,12 +1,12 @@
 package dev.ordinal.node.enrol;
 
 import dev.ordinal.client.Key;
-import dev.ordinal.client.MemberChange;
-import dev.ordinal.client.MemberList;
-import dev.ordinal.client.Membership;
 import dev.ordinal.client.Mirror;
 import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Snapshot;
+import dev.ordinal.client.admin.MemberChange;
+import dev.ordinal.client.admin.MemberList;
+import dev.ordinal.client.admin.Membership;
 import dev.ordinal.common.MachineRows;
 import dev.ordinal.http.HttpListener;
 import dev.ordinal.manager.catalog.FeatureRows;
@@ -132,7 +132,7 @@ final class ServerDuties implements AutoCloseable {
 
   private Duration advance() throws InterruptedException {
     Snapshot view = server.client().snapshot();
-    Membership store = server.client().membership();
+    Membership store = server.client().admin().membership();
     List<MemberList.Member> members = store.list().members();
     List<Integer> nodes = members.stream().map(MemberList.Member::node).toList();
     if (!Machines.isFounded(view)

@@ -1,7 +1,7 @@
 package dev.ordinal.node.enrol;
 
-import dev.ordinal.client.MemberChange;
-import dev.ordinal.client.MemberList;
+import dev.ordinal.client.admin.MemberChange;
+import dev.ordinal.client.admin.MemberList;
 import java.util.List;
 import java.util.Set;
 

@@ -1,8 +1,8 @@
 package dev.ordinal.node.registry;
 
-import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.admin.AccessRule;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Team;
 import dev.ordinal.node.folder.Role;
@@ -26,7 +26,7 @@ public record Grants(OrdinalClient client) {
       rules.add(new AccessRule.Member(ADMINISTRATORS, MachineIdentity.SERVER.of(machine.name())));
       rules.add(new AccessRule.Member(ADMINISTRATORS, MachineIdentity.ADMIN.of(machine.name())));
     }
-    var _ = client.access().change(rules, List.of());
+    var _ = client.admin().access().change(rules, List.of());
   }
 
   /** Adds an identity to the role of a team, and returns the name of that role. */
@@ -34,7 +34,7 @@ public record Grants(OrdinalClient client) {
     String role = "team.%s.%s".formatted(team.cluster(), team.share());
     var _ =
         client
-            .access()
+            .admin().access()
             .change(
                 List.of(
                     new AccessRule.Grant(
@@ -48,18 +48,18 @@ public record Grants(OrdinalClient client) {
 
   public void makeAdministrator(String identity) {
     var _ =
-        client.access().change(List.of(new AccessRule.Member(ADMINISTRATORS, identity)), List.of());
+        client.admin().access().change(List.of(new AccessRule.Member(ADMINISTRATORS, identity)), List.of());
   }
 
   /** Takes all roles from these identities, also those that were given by hand. */
   public void revoke(Predicate<String> identities) {
     List<AccessRule> held =
-        client.access().rules().rules().stream()
+        client.admin().access().rules().rules().stream()
             .filter(rule ->
                 rule instanceof AccessRule.Member member && identities.test(member.identity()))
             .toList();
     if (!held.isEmpty()) {
-      var _ = client.access().force(List.of(), held);
+      var _ = client.admin().access().force(List.of(), held);
     }
   }
 }

@@ -1,7 +1,7 @@
 package dev.ordinal.node.verb;
 
-import dev.ordinal.client.MemberList;
 import dev.ordinal.client.Snapshot;
+import dev.ordinal.client.admin.MemberList;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.SnapshotCatalog;
 import dev.ordinal.node.enrol.Instances;
@@ -49,7 +49,7 @@ public final class ListVerb implements Runnable {
     try (ServerAccess server = new ServerAccess(dir.folder())) {
       Snapshot view = server.client().snapshot();
       Catalog seen = new SnapshotCatalog(view);
-      MemberList members = server.client().membership().list();
+      MemberList members = server.client().admin().membership().list();
       List<Machine> all = Machines.all(view);
       Map<String, String> versions = Upgrades.versions(view);
       List<Line> lines = all.stream().map(each -> line(each, members, seen, versions)).toList();

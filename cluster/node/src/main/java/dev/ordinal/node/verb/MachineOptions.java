@@ -193,6 +193,6 @@ final class MachineOptions {
     Snapshot view = client.snapshot();
     return Machines.named(view, server).filter(known -> !known.joining()).isPresent()
         && !Machines.predate(view, access.history())
-        && Voters.areSettled(client.membership().list().members(), Machines.replicas(view));
+        && Voters.areSettled(client.admin().membership().list().members(), Machines.replicas(view));
   }
 }

@@ -1,8 +1,8 @@
 package dev.ordinal.node.verb;
 
 import dev.ordinal.agent.AgentOptions;
-import dev.ordinal.client.MemberList;
 import dev.ordinal.client.StoreException;
+import dev.ordinal.client.admin.MemberList;
 import dev.ordinal.node.enrol.Messages;
 import dev.ordinal.node.enrol.ServerAccess;
 import dev.ordinal.node.enrol.Voters;
@@ -92,7 +92,7 @@ public final class PrepareStopVerb implements Callable<Integer> {
     String name = server.settings().name();
     Machine own =
         Machines.named(server.client().snapshot(), name).orElseThrow(() -> Machines.unlisted(name));
-    MemberList store = server.client().membership().list();
+    MemberList store = server.client().admin().membership().list();
     return Voters.awaitedBy(store.members(), store.leader(), own.replica());
   }
 }

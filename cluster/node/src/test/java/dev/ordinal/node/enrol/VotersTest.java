@@ -2,8 +2,8 @@ package dev.ordinal.node.enrol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.client.MemberChange;
-import dev.ordinal.client.MemberList;
+import dev.ordinal.client.admin.MemberChange;
+import dev.ordinal.client.admin.MemberList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;

@@ -324,7 +324,7 @@ class RegistryIT {
     String present = administrators.replace(name);
     assertThat(newKey().accessKeys(client.snapshot(), NOW))
         .containsOnlyKeys("agent-" + name, present);
-    assertThat(client.access().rules().rules().toString()).contains(present).doesNotContain(former);
+    assertThat(client.admin().access().rules().rules().toString()).contains(present).doesNotContain(former);
     assertThat(
             CertificateFolder.open(dir)
                 .issue(new CertificateSubject.Client(present), HOUR)

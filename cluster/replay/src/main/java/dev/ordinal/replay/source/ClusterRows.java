@@ -147,7 +147,7 @@ final class ClusterRows {
 
   /** Takes a row from before the span. They come in the order of the prefixes. */
   void initially(Row row) {
-    apply(List.of(new Change(row.key(), row.content(), OrderId.NONE)));
+    apply(List.of(new Change(row.key(), row, OrderId.NONE)));
   }
 
   /** Takes a transaction of the span. */

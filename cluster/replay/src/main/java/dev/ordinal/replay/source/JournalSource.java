@@ -4,11 +4,11 @@ import dev.ordinal.backup.restore.BackupSpan;
 import dev.ordinal.cli.undo.PastRows;
 import dev.ordinal.cli.verb.Moments;
 import dev.ordinal.client.Change;
-import dev.ordinal.client.JournalRange;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.StoreMoment;
+import dev.ordinal.client.admin.JournalRange;
 import dev.ordinal.terminal.MomentArgument;
 import java.time.Duration;
 import java.util.List;
@@ -48,7 +48,7 @@ public interface JournalSource {
 
     @Override
     public void rows(Key prefix, Consumer<Row> each) {
-      span.start().scan(prefix, leased -> each.accept(leased.row()));
+      span.start().scan(prefix, each);
     }
 
     @Override
@@ -63,17 +63,13 @@ public interface JournalSource {
 
     @Override
     public void rows(Key prefix, Consumer<Row> each) {
-      PastRows.retained(client, first).scan(prefix.text(), leased -> each.accept(leased.row()));
+      PastRows.retained(client, first).scan(prefix.text(), each);
     }
 
     @Override
     public void changes(List<Key> prefixes, BiConsumer<StoreMoment, List<Change>> each) {
-      new JournalRange(first.order(), last.order(), prefixes)
-          .forEach(
-              client,
-              TIMEOUT,
-              (record, stamp) ->
-                  each.accept(new StoreMoment(record.order(), stamp.time()), record.changes()));
+      client.admin().read(new JournalRange(first.order(), last.order(), prefixes), TIMEOUT, record ->
+                  each.accept(new StoreMoment(record.order(), record.time()), record.changes()));
     }
   }
 }

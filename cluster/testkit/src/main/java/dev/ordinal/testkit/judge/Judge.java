@@ -47,7 +47,7 @@ public final class Judge {
     List<Change> changes =
         whole.changes().stream().filter(each -> each.key().text().startsWith("ecs/")).toList();
     JournalRecord record =
-        new JournalRecord(whole.order(), whole.author(), whole.labels(), changes, whole.digest());
+        whole.withChanges(changes);
     order = record.order().value();
     timeline.add(record);
     stored.apply(record);

@@ -1,6 +1,6 @@
 package dev.ordinal.testkit.store;
 
-import dev.ordinal.client.SerialExecutor;
+import dev.ordinal.client.internal.loop.SerialExecutor;
 import dev.ordinal.testkit.loop.SimulatedProcess;
 import java.time.Duration;
 import java.util.ArrayDeque;

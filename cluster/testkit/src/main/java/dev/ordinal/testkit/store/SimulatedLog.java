@@ -3,6 +3,7 @@ package dev.ordinal.testkit.store;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
+import dev.ordinal.client.internal.wire.RecordDecoder;
 import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.codec.RecordCodec;
 import dev.ordinal.journal.feed.FeedEvent;
@@ -127,7 +128,7 @@ final class SimulatedLog {
   }
 
   private void publish(dev.ordinal.proto.store.v1.Record message) {
-    JournalRecord committed = JournalRecord.of(message);
+    JournalRecord committed = RecordDecoder.decode(message);
     for (Effect effect : message.getEffectsList()) {
       Key key = Key.of(effect.getKey().toByteArray());
       if (effect.getLease() == 0) {

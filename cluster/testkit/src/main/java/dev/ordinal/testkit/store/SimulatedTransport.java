@@ -1,8 +1,8 @@
 package dev.ordinal.testkit.store;
 
 import dev.ordinal.client.Lease;
-import dev.ordinal.client.SerialExecutor;
-import dev.ordinal.client.Transport;
+import dev.ordinal.client.internal.loop.SerialExecutor;
+import dev.ordinal.client.internal.loop.Transport;
 import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.common.Host;
 import io.grpc.CallOptions;

@@ -2,8 +2,8 @@ package dev.ordinal.testkit.reference;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.admin.AccessRule;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.Confinement;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.client.Consistency;
-import dev.ordinal.client.JournalRange;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Lease;
 import dev.ordinal.client.Mirror;
@@ -15,6 +14,7 @@ import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.client.admin.JournalRange;
 import dev.ordinal.testkit.loop.EventLoop;
 import dev.ordinal.testkit.loop.IdleSkipping;
 import dev.ordinal.testkit.loop.SimulatedProcess;
@@ -152,11 +152,7 @@ class SimulatedStoreTest {
     OrderId second = put("b").orThrow().order();
     assertThat(client.timeline().at(loop.now().minus(Duration.ofDays(1))).order()).isEqualTo(first);
     List<String> values = new ArrayList<>();
-    new JournalRange(OrderId.NONE, second, List.of())
-        .forEach(
-            client,
-            TTL,
-            (each, _) ->
+    client.admin().read(new JournalRange(OrderId.NONE, second, List.of()), TTL, each ->
                 values.add(
                     client
                         .snapshot(Consistency.at(each.order()))
@@ -170,7 +166,7 @@ class SimulatedStoreTest {
 
   @Test
   void whatItLacksIsRefused() {
-    assertThatThrownBy(() -> client.membership().list())
+    assertThatThrownBy(() -> client.admin().membership().list())
         .hasMessageContaining("use an embedded store");
   }
 

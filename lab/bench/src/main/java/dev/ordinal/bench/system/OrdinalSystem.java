@@ -5,7 +5,7 @@ import dev.ordinal.bench.placement.PlacementStore;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
-import dev.ordinal.client.ReplicaStatus;
+import dev.ordinal.client.admin.ReplicaStatus;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.local.ReplicaProcess;
@@ -136,7 +136,7 @@ public final class OrdinalSystem implements TestedSystem {
   /** As {@link RunningSystem#markHistory}. The replicas collect what lies below the floor. */
   public static Runnable markHistory(OrdinalClient client) {
     OrderId mark = client.snapshot().order();
-    return () -> client.retention().moveFloor(mark);
+    return () -> client.admin().retention().moveFloor(mark);
   }
 
   private static Path temporaryFolder() {
@@ -157,7 +157,7 @@ public final class OrdinalSystem implements TestedSystem {
     public List<Long> pids() {
       List<Long> pids =
           new ArrayList<>(cluster.replicas().stream().map(ReplicaProcess::pid).toList());
-      int leader = observer.status(cluster.addresses().getFirst()).leader();
+      int leader = observer.admin().status(cluster.addresses().getFirst()).leader();
       if (leader > 0) {
         pids.addFirst(pids.remove(leader - 1));
       }
@@ -190,7 +190,7 @@ public final class OrdinalSystem implements TestedSystem {
     public Optional<Findings> findings() throws InterruptedException {
       long waitMillis = 0;
       for (String address : cluster.addresses()) {
-        Duration wait = observer.retention().status(address).collection().longestWait();
+        Duration wait = observer.admin().retention().status(address).collection().longestWait();
         waitMillis = Math.max(waitMillis, wait.toMillis());
       }
       return Optional.of(new Findings(waitMillis, restartSeconds()));
@@ -198,7 +198,7 @@ public final class OrdinalSystem implements TestedSystem {
 
     /** Of a follower, if there is one. */
     private double restartSeconds() throws InterruptedException {
-      ReplicaStatus before = observer.status(cluster.addresses().getFirst());
+      ReplicaStatus before = observer.admin().status(cluster.addresses().getFirst());
       int node = before.leader() % cluster.replicas().size() + 1;
       cluster.replica(node).kill();
       long began = System.nanoTime();
@@ -217,7 +217,7 @@ public final class OrdinalSystem implements TestedSystem {
     private static boolean hasReached(String address, OrderId order) {
       try (OrdinalClient client =
           OrdinalClient.builder(List.of(address)).name("bench-restart").readTimeout(LOOK).build()) {
-        return client.status(address).current().compareTo(order) >= 0;
+        return client.admin().status(address).current().compareTo(order) >= 0;
       } catch (OrdinalException away) {
         return false;
       }

@@ -192,7 +192,7 @@ public final class PlacementLoad {
 
   private static OrderId validatedAt(Outcome outcome) {
     return switch (outcome) {
-      case Outcome.Committed(OrderId order, _) -> order;
+      case Outcome.Committed(OrderId order, _, _) -> order;
       case Outcome.Refused(_, OrderId current) -> current;
       case Outcome.TooOld(_, OrderId current) -> current;
       case Outcome.OutOfRange(OrderId current, _) -> current;

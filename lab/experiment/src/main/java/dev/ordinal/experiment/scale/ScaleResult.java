@@ -1,6 +1,6 @@
 package dev.ordinal.experiment.scale;
 
-import dev.ordinal.client.ReplicaStatus;
+import dev.ordinal.client.admin.ReplicaStatus;
 import dev.ordinal.demo.run.SchedulerReport;
 import dev.ordinal.demo.run.SchedulerReport.Latency;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.ordinal.experiment.scale;
 import dev.ordinal.client.Consistency;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.client.ReplicaStatus;
 import dev.ordinal.client.Value;
+import dev.ordinal.client.admin.ReplicaStatus;
 import dev.ordinal.demo.model.Audit;
 import dev.ordinal.demo.model.NodePool;
 import dev.ordinal.demo.model.PendingTask;
@@ -61,7 +61,7 @@ record ScaleRun(EqualJobs jobs, int schedulers, int inFlight, DemoPolicy policy)
         reports = Concurrently.run(loads(addresses, shared, shares, pace));
         seconds = pace.seconds();
       }
-      List<ReplicaStatus> replicas = addresses.stream().map(client::status).toList();
+      List<ReplicaStatus> replicas = addresses.stream().map(client.admin()::status).toList();
       progress.println("verifying ...");
       List<String> faults = faults(client, addresses, cluster, shares, reports);
       return ScaleResult.of(pace, seconds, reports, replicas, faults);

@@ -2,7 +2,6 @@ package dev.ordinal.cli.verb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
@@ -10,7 +9,6 @@ import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Lease;
-import dev.ordinal.client.LeaseTrace;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
@@ -18,6 +16,8 @@ import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.client.admin.AccessRule;
+import dev.ordinal.client.admin.LeaseTrace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -210,7 +210,7 @@ class CopiedLifetimesIT {
   /** The bounds leave far more time than any test takes. */
   private static void assertLeft(String name, Duration about) {
     Key key = Key.of(name);
-    LeaseTrace trace = LeaseTrace.of(client, client.snapshot(), List.of(key)).apply(key);
+    LeaseTrace trace = client.admin().leases().trace(client.snapshot(), List.of(key)).apply(key);
     assertThat(Duration.ofMillis(trace.remainingMillis().orElseThrow()))
         .isBetween(about.minusMinutes(30), about.plusMinutes(30));
   }

@@ -1,8 +1,8 @@
 package dev.ordinal.cli.verb;
 
-import static dev.ordinal.client.AccessRule.Right.READ;
-import static dev.ordinal.client.AccessRule.Right.SUBSCRIBE;
-import static dev.ordinal.client.AccessRule.Right.WRITE;
+import static dev.ordinal.client.admin.AccessRule.Right.READ;
+import static dev.ordinal.client.admin.AccessRule.Right.SUBSCRIBE;
+import static dev.ordinal.client.admin.AccessRule.Right.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -91,7 +91,7 @@ class NewHistoryIT {
       await()
           .ignoreExceptions()
           .until(() ->
-              store.client().status(store.addresses().getFirst()).current().value()
+              store.client().admin().status(store.addresses().getFirst()).current().value()
                   >= shared.value());
       List.of(1, 2, 3).forEach(store::stopReplica);
       var _ = new UnsafeRecovery(folder.resolve("node-1")).run();
@@ -108,7 +108,7 @@ class NewHistoryIT {
 
         await()
             .untilAsserted(() ->
-                assertThatThrownBy(() -> client.status(store.addresses().getLast()))
+                assertThatThrownBy(() -> client.admin().status(store.addresses().getLast()))
                     .hasMessageContaining("which a recovery has replaced"));
         assertThatThrownBy(() -> put(client, "astray")).isInstanceOf(NotCommittedException.class);
         assertThat(unaware.snapshot().get(Key.of("astray"))).isEmpty();

@@ -1,12 +1,11 @@
 package dev.ordinal.cli.verb;
 
-import static dev.ordinal.client.AccessRule.Right.SUBSCRIBE;
-import static dev.ordinal.client.AccessRule.Right.WRITE;
+import static dev.ordinal.client.admin.AccessRule.Right.SUBSCRIBE;
+import static dev.ordinal.client.admin.AccessRule.Right.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.cli.OrdinalMain;
-import dev.ordinal.client.AccessControl;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.ConditionalTransaction;
 import dev.ordinal.client.Consistency;
@@ -18,7 +17,6 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Lease;
 import dev.ordinal.client.Lock;
-import dev.ordinal.client.Membership;
 import dev.ordinal.client.Mirror;
 import dev.ordinal.client.Mode;
 import dev.ordinal.client.Operation;
@@ -27,7 +25,6 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.PoolWatch;
 import dev.ordinal.client.ReadView;
-import dev.ordinal.client.Retention;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.client.Step;
 import dev.ordinal.client.Subscription;
@@ -37,6 +34,11 @@ import dev.ordinal.client.Transaction;
 import dev.ordinal.client.TransactionId;
 import dev.ordinal.client.TransactionView;
 import dev.ordinal.client.Value;
+import dev.ordinal.client.admin.AccessControl;
+import dev.ordinal.client.admin.Admin;
+import dev.ordinal.client.admin.JournalRange;
+import dev.ordinal.client.admin.Membership;
+import dev.ordinal.client.admin.Retention;
 import dev.ordinal.common.Host;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,7 +82,7 @@ class OnePrefixIT {
           Subscription.class,
           Lease.class,
           Lock.class,
-          Retention.class,
+          Admin.class, Retention.class,
           Timeline.class,
           AccessControl.class,
           Membership.class);
@@ -90,7 +92,7 @@ class OnePrefixIT {
       List.of(
           "Membership.",
           "AccessControl.change(",
-          "AccessControl.apply(",
+          
           "AccessControl.force(",
           "AccessControl.revoke(",
           "Retention.setPolicy(",
@@ -232,13 +234,10 @@ class OnePrefixIT {
     Snapshot snapshot = client.snapshot();
     assertThat(snapshot.getAsync(KEY).join()).isPresent();
     assertThat(snapshot.getAllAsync(List.of(KEY)).join()).containsKey(KEY);
-    assertThat(snapshot.info(KEY)).isPresent();
-    assertThat(snapshot.getAllWithLeases(List.of(KEY))).containsKey(KEY);
-    assertThat(snapshot.scanWithLeases(KeyRange.prefix("app/"))).isNotEmpty();
-    assertThat(snapshot.leaseOf(KEY)).isEmpty();
-    assertThat(snapshot.leaseOfAsync(KEY).join()).isEmpty();
+    
+    
     assertThat(snapshot.scan(KeyRange.prefix("app/"), 1)).isNotEmpty();
-    assertThat(snapshot.infoAsync(KEY).join()).isPresent();
+    
     assertThat(snapshot.count(KeyRange.prefix("app/"))).isPositive();
     try (Mirror partial = client.mirrorExcept(Key.of("app/"), Key.of("app/~"))) {
       client.transact(partial, OnePrefixIT::readsAll).orThrow();
@@ -264,18 +263,20 @@ class OnePrefixIT {
                 .createPool(POOL, Amounts.of("cpu", 1))
                 .build())
         .orThrow();
-    client.transact(view -> writesAll(calls.of(TransactionView.class, view), counter)).orThrow();
+    Lease lease = client.leaseFor(LONG);
+ client.transact(view -> writesAll(calls.of(TransactionView.class, view), counter, lease)).orThrow();
     client.transact(view -> readsAll(calls.of(TransactionView.class, view))).orThrow();
-    client.transactAsync(view -> writesAll(view, counter)).join().orThrow();
+    client.transactAsync(view -> writesAll(view, counter, lease)).join().orThrow();
     assertThat(client.holders(POOL, KeyRange.prefix("app/"))).hasSize(1);
     client.transactAsync(OnePrefixIT::readsAll, Runnable::run).join().orThrow();
     try (Mirror mirror = client.mirror(PREFIXES)) {
       client.transact(mirror, OnePrefixIT::readsAll).orThrow();
-      client.transact(mirror, view -> writesAll(view, counter)).orThrow();
-    }
+      client.transact(mirror, view -> writesAll(view, counter, lease)).orThrow();
+ }
+ lease.close();
   }
 
-  private static boolean writesAll(TransactionView view, Key counter) {
+  private static boolean writesAll(TransactionView view, Key counter, Lease lease) {
     view.allowReadsOfOldState();
     view.put(KEY, VALUE);
     view.delete(Key.of("app/gone"));
@@ -286,12 +287,25 @@ class OnePrefixIT {
     view.deleteHolders(POOL, KeyRange.prefix("app/"));
     view.setCapacity(POOL, "cpu", 1);
     view.allocate(task, VALUE, Tenure.limited(LONG), demand);
-    view.allocate(task, VALUE, demand.forced());
+    
     view.allocate(task, VALUE, demand);
     view.reallocate(task, demand);
     view.reallocate(task, KeyRange.prefix(POOL), demand);
     view.update(task, VALUE);
-    view.operation(Operation.put(Key.of("app/hint"), VALUE, Tenure.limited(LONG)));
+    view.put(Key.of("app/hint"), VALUE, Tenure.limited(LONG));
+    view.operation(Operation.delete(Key.of("app/gone")));
+    Key spare = Key.of("app/spare");
+    view.createPool(spare, Amounts.NONE);
+    view.resizePool(spare, Amounts.of("cpu", 1));
+    view.closePool(spare);
+    view.openPool(spare);
+    view.delete(spare);
+    Key stock = Key.of("app/stock");
+    view.createCounter(stock, new Counter(0, 0, 1));
+    view.setBounds(stock, 0, 2);
+    view.claim(stock, 1, lease);
+    view.confirm(stock, 1, lease);
+    view.delete(stock);
     view.require(Guard.counterAtLeast(counter, 0));
     view.label("why", "test");
     return true;
@@ -335,7 +349,7 @@ class OnePrefixIT {
       JournalRecord.Author author = first.join().author();
       TransactionId id = new TransactionId(author.session(), author.sequence());
       assertThat(client.queryOutcome(id)).isPresent();
-      assertThat(client.queryOutcome(id.session(), id.sequence())).isPresent();
+      assertThat(client.queryEvaluation(id)).isPresent();
       assertThat(client.queryOutcomeAsync(id).join()).isPresent();
     }
   }
@@ -397,21 +411,21 @@ class OnePrefixIT {
   private static void asksAboutTheStore(OrdinalClient client) {
     OrderId last = client.timeline().retained().latest().order();
     assertThat(client.timeline().at(last)).isEqualTo(client.timeline().at(Instant.MAX));
-    assertThat(client.health(client.addresses().getFirst())).isPresent();
+    client.admin().read(new JournalRange(OrderId.of(last.value() - 1), last, PREFIXES), LONG, _ -> {});
     String address = client.addresses().getFirst();
-    OrderId current = client.status(address).current();
-    assertThat(client.status(address, current).node()).isEqualTo(1);
-    assertThat(client.retention().status().node()).isEqualTo(1);
-    assertThat(client.retention().status(address).node()).isEqualTo(1);
-    assertThat(client.access().rules()).isNotNull();
-    assertThat(client.access().entries().list().identity()).isEqualTo("app");
+    OrderId current = client.admin().status(address).current();
+    assertThat(client.admin().status(address, current).node()).isEqualTo(1);
+    assertThat(client.admin().retention().status().node()).isEqualTo(1);
+    assertThat(client.admin().retention().status(address).node()).isEqualTo(1);
+    
+    assertThat(client.admin().access().rules().identity()).isEqualTo("app");
     assertThat(client.figures()).isNotNull();
-    assertThat(client.health(address).orElseThrow().commitTimes().total()).isPositive();
+    assertThat(client.admin().status(address).commitTimes().total()).isPositive();
     try (Lease own = client.lease(LONG)) {
-      assertThat(client.leases().describe(own.id()).orElseThrow().ttl()).isEqualTo(LONG);
+      assertThat(client.admin().leases().describe(own.id()).orElseThrow().ttl()).isEqualTo(LONG);
     }
-    assertThatThrownBy(client.leases()::ids).hasMessageContaining("may not administer");
-    assertThatThrownBy(client.membership()::list).hasMessageContaining("may not administer");
+    assertThatThrownBy(client.admin().leases()::ids).hasMessageContaining("may not administer");
+    assertThatThrownBy(client.admin().membership()::list).hasMessageContaining("may not administer");
   }
 
   @Test

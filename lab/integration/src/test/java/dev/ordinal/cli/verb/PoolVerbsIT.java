@@ -2,9 +2,7 @@ package dev.ordinal.cli.verb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.Allocation;
-import dev.ordinal.client.AllocationRequest;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
@@ -15,6 +13,7 @@ import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.client.admin.AccessRule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -199,7 +198,7 @@ class PoolVerbsIT {
 
   @Test
   void rowsAreExchangedInAnOvercommittedPoolThatLooksUnchanged() {
-    AllocationRequest forced = Demand.of(cpu(9), A).forced();
+    Demand forced = Demand.of(cpu(9), A).forced();
     OrderId then = commit(Transaction.blind().allocate(TASK, WEB, forced));
     commit(Transaction.blind().delete(TASK).allocate(OTHER, WEB, forced));
 
@@ -327,7 +326,7 @@ class PoolVerbsIT {
         .contains("p/task/1 needs the pool p/node/a", "before the first commit");
     commit(Transaction.blind().createPool(A, cpu(3)));
     run(revert);
-    assertThat(row(TASK).allocations()).containsExactly(new Allocation(A, cpu(3)));
+    assertThat(row(TASK).allocations()).containsExactly(new Allocation(A, cpu(3), Allocation.Kind.ORDINARY));
     assertThat(refused("revert p/node/ --to " + without)).contains("p/node/a would be deleted");
   }
 
@@ -339,7 +338,7 @@ class PoolVerbsIT {
 
     assertThat(refused("revert p/task/ --to " + then))
         .contains("p/node/a would use 4 of cpu, but have only 2");
-    assertThat(row(OTHER).allocations()).containsExactly(new Allocation(A, cpu(4)));
+    assertThat(row(OTHER).allocations()).containsExactly(new Allocation(A, cpu(4), Allocation.Kind.ORDINARY));
   }
 
   @Test

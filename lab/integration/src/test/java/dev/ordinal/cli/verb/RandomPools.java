@@ -1,6 +1,5 @@
 package dev.ordinal.cli.verb;
 
-import dev.ordinal.client.AllocationRequest;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Demand;
@@ -46,7 +45,7 @@ final class RandomPools {
     keys.subList(0, POOLS).forEach(pool -> state.createPool(pool, cpu(99)));
     state.createCounter(keys.get(POOLS), new Counter(0, 0, 1));
     for (Key row : keys.subList(4, 8)) {
-      AllocationRequest[] demands = new AllocationRequest[random.nextInt(6)];
+      Demand[] demands = new Demand[random.nextInt(6)];
       boolean expires = random.nextInt(3) == 0;
       for (int i = 0; i < demands.length; i++) {
         demands[i] = demand(expires);
@@ -62,7 +61,7 @@ final class RandomPools {
     return state;
   }
 
-  private AllocationRequest demand(boolean mayReserve) {
+  private Demand demand(boolean mayReserve) {
     if (!freeNames.isEmpty() && random.nextInt(4) == 0) {
       return Demand.exclusive(freeNames.remove(random.nextInt(freeNames.size())));
     }

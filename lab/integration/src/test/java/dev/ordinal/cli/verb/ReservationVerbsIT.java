@@ -2,7 +2,6 @@ package dev.ordinal.cli.verb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.client.AllocationRequest;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
@@ -143,7 +142,7 @@ class ReservationVerbsIT {
   private static OrderId takeNames(int shift) {
     Transaction.Builder all = Transaction.blind().deleteRange(KeyRange.prefix("p/"));
     for (int i = 0; i < 2_100; i++) {
-      AllocationRequest name = Demand.exclusive(Key.of("p/port/" + (i + shift) % 2_100));
+      Demand name = Demand.exclusive(Key.of("p/port/" + (i + shift) % 2_100));
       all.allocate(Key.of("p/task/" + i), WEB, name);
     }
     return commit(all);

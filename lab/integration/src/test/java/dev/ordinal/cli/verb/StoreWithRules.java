@@ -4,10 +4,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.backup.BackupMain;
 import dev.ordinal.cli.OrdinalMain;
-import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.ClientBuilder;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.admin.AccessRule;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.server.testing.AccessChanges;
 import dev.ordinal.server.testing.TestCluster;
@@ -85,11 +85,11 @@ final class StoreWithRules implements AutoCloseable {
   void grant(String identity, String prefix, AccessRule.Right... rights) {
     List<AccessRule> rules = new ArrayList<>(grants(identity, prefix, rights));
     rules.add(new AccessRule.Member(identity, identity));
-    administrator.access().change(rules, List.of());
+    administrator.admin().access().change(rules, List.of());
   }
 
   void revoke(String identity, String prefix, AccessRule.Right... rights) {
-    administrator.access().change(List.of(), grants(identity, prefix, rights));
+    administrator.admin().access().change(List.of(), grants(identity, prefix, rights));
   }
 
   private static List<AccessRule> grants(String role, String prefix, AccessRule.Right... rights) {

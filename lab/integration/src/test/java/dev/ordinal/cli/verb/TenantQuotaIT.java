@@ -2,8 +2,6 @@ package dev.ordinal.cli.verb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.client.AccessRule;
-import dev.ordinal.client.AllocateGrant;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
@@ -13,6 +11,7 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.client.admin.AccessRule;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -24,7 +23,7 @@ class TenantQuotaIT {
   private static final Key NODE = Key.of("pool/node");
   private static final Key TASK = Key.of("task/a");
   private static final Amounts FOUR = Amounts.of("cpu", 4);
-  private static final AllocateGrant GRANT = new AllocateGrant("team", Key.of("pool/"));
+  private static final AccessRule GRANT = new AccessRule.Grant("team", AccessRule.Right.ALLOCATE, Key.of("pool/"));
 
   @Test
   void aTeamChargesItsQuotaButCannotRaiseIt(@TempDir Path folder) {
@@ -40,7 +39,7 @@ class TenantQuotaIT {
                   .build())
           .orThrow();
       store.grant("team", "task/", AccessRule.Right.WRITE);
-      operator.access().entries().apply(List.of(GRANT), List.of(), false);
+      operator.admin().access().change(List.of(GRANT), List.of());
       Transaction charge =
           Transaction.blind().allocate(TASK, Value.of("x"), Demand.of(FOUR, QUOTA)).build();
 
@@ -61,10 +60,10 @@ class TenantQuotaIT {
       }
       assertThat(team.snapshot().get(QUOTA).orElseThrow().pool())
           .hasToString("cpu=4/4 allocations=1");
-      assertThat(team.access().entries().list().rules())
+      assertThat(team.admin().access().rules().rules())
           .contains(GRANT)
-          .containsAll(team.access().rules().rules());
-      operator.access().entries().revoke(List.of(GRANT), false);
+          .containsAll(team.admin().access().rules().rules());
+      operator.admin().access().revoke(List.of(GRANT), false);
       assertThat(team.commit(charge)).isInstanceOf(Outcome.Invalid.class);
     }
   }

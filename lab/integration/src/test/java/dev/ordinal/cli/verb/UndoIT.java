@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.backup.BackupMain;
+import dev.ordinal.cli.print.Stored;
 import dev.ordinal.cli.undo.GuardedWriter;
 import dev.ordinal.cli.undo.KeyContent;
 import dev.ordinal.cli.undo.KeyDifference;
 import dev.ordinal.cli.undo.PastRows;
 import dev.ordinal.cli.undo.SharedTimes;
-import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
@@ -22,6 +22,7 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.client.admin.AccessRule;
 import dev.ordinal.embedded.EmbeddedStore;
 import dev.ordinal.terminal.MomentArgument;
 import java.io.IOException;
@@ -140,7 +141,7 @@ class UndoIT {
     run("revert e/ --expiring --to " + then);
     assertThat(rows("e/")).hasSize(5);
     assertThat(List.of("e/lock", "e/leader", "e/member"))
-        .allMatch(key -> client.snapshot().leaseOf(Key.of(key)).orElse(0) < 0);
+        .allMatch(key -> client.snapshot().get(Key.of(key)).orElseThrow().hasTimeToLive());
   }
 
   @Test
@@ -196,7 +197,8 @@ class UndoIT {
       assertThat(run(diff)).contains("- t/key = same\n+ t/key = same  (time to live)\n");
       assertThat(run(diff + " --json")).containsOnlyOnce("\"timeToLive\":true");
       assertThat(run(remedy)).contains("1 changed");
-      assertThat(client.snapshot().leaseOf(key)).isEmpty();
+      assertThat(client.snapshot().get(key).orElseThrow())
+.matches(row -> row.lease().isEmpty() && !row.hasTimeToLive());
     }
     for (String remedy : List.of("revert t/ --expiring --to " + good, "import " + file)) {
       try (Lease lease = client.lease(Duration.ofHours(1))) {
@@ -223,10 +225,10 @@ class UndoIT {
       commit(Transaction.blind().delete(key));
       assertThat(run(revert)).contains("a lease: u/key;", "nothing to change");
       assertThat(run(revert + " --expiring")).contains("1 added", "had left: u/key");
-      assertThat(client.snapshot().leaseOf(key).orElseThrow()).isNegative();
+      assertThat(client.snapshot().get(key).orElseThrow().hasTimeToLive()).isTrue();
       put(key, Tenure.forever());
       assertThat(run(revert + " --expiring --ttl 2h")).contains("1 changed", "live of 2h: u/key");
-      assertThat(client.snapshot().leaseOf(key).orElseThrow()).isNegative();
+      assertThat(client.snapshot().get(key).orElseThrow().hasTimeToLive()).isTrue();
     }
   }
 
@@ -240,7 +242,7 @@ class UndoIT {
 
       assertThat(store.run("stranger", revert).text()).contains("1 added", "had left: v/key");
       assertThat(run(revert)).contains("1 changed").doesNotContain("time to live");
-      assertThat(client.snapshot().leaseOf(key)).hasValue(lease.id());
+      assertThat(client.snapshot().get(key).orElseThrow().lease()).hasValue(lease.id());
     }
   }
 
@@ -255,7 +257,7 @@ class UndoIT {
     }
 
     assertThat(run("import --ttl 1h " + file)).contains("1 added", "time to live of 1h: w/key");
-    assertThat(client.snapshot().leaseOf(key).orElseThrow()).isNegative();
+    assertThat(client.snapshot().get(key).orElseThrow().hasTimeToLive()).isTrue();
   }
 
   @Test
@@ -369,7 +371,7 @@ class UndoIT {
 
   private static KeyDifference difference(Key key, @Nullable Content before, Content after) {
     return new KeyDifference(
-        key, before == null ? null : KeyContent.permanent(before), KeyContent.permanent(after));
+        key, before == null ? null : KeyContent.permanent(Stored.of(before)), KeyContent.permanent(Stored.of(after)));
   }
 
   private static OrderId put(Key key, Tenure tenure) {
@@ -383,7 +385,7 @@ class UndoIT {
   private static Map<Key, Content> rows(String prefix) {
     Map<Key, Content> rows = new TreeMap<>();
     PastRows.retained(client, client.timeline().retained().latest())
-        .scan(prefix, each -> rows.put(each.row().key(), each.row().content()));
+        .scan(prefix, each -> rows.put(each.key(), each.content()));
     return rows;
   }
 

@@ -124,13 +124,13 @@ class HistoryIndexIT {
   void itEndsAtTheFloorAndFreesAllWhenThatRises() {
     long floor = change(15).order();
     Catalog present = change(15);
-    var _ = api.client().retention().moveFloor(OrderId.of(floor));
+    var _ = api.client().admin().retention().moveFloor(OrderId.of(floor));
     HistoryIndex<Versioned<Task>> history = history(Long.MAX_VALUE);
     complete(history);
     assertThat(history.coverage().oldest()).isEqualTo(floor);
     assertExact(history, present);
 
-    var _ = api.client().retention().moveFloor(OrderId.of(present.order()));
+    var _ = api.client().admin().retention().moveFloor(OrderId.of(present.order()));
     assertThat(history.maintain()).isFalse();
 
     assertThat(history.coverage())
@@ -143,7 +143,7 @@ class HistoryIndexIT {
     long floor = change(40).order();
     Catalog present = change(5);
     complete(history);
-    var _ = api.client().retention().moveFloor(OrderId.of(floor));
+    var _ = api.client().admin().retention().moveFloor(OrderId.of(floor));
 
     assertThat(history.maintain()).isTrue();
 

@@ -75,7 +75,7 @@ class PoolSchedulersIT {
 
     assertThat(reports.stream().flatMap(report -> report.refusals().keySet().stream()))
         .isNotEmpty()
-        .allMatch(refusal -> refusal.name().equals(kind));
+        .allMatch(refusal -> refusal.equalsIgnoreCase(kind));
   }
 
   @Test

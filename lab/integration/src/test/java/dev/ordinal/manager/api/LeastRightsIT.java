@@ -13,9 +13,9 @@ import static org.awaitility.Awaitility.await;
 import dev.ordinal.agent.Agent;
 import dev.ordinal.agent.runtime.ContainerLifetime;
 import dev.ordinal.agent.runtime.SimulatedRuntime;
-import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.admin.AccessRule;
 import dev.ordinal.http.HttpListener;
 import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.ManagerCore;
@@ -411,7 +411,7 @@ class LeastRightsIT {
                   .asString("")
                   .equals("RUNNING"));
 
-      var _ = client.access().change(List.of(), List.of(new AccessRule.Member("worker", "worker")));
+      var _ = client.admin().access().change(List.of(), List.of(new AccessRule.Member("worker", "worker")));
 
       await().until(() -> call("worker", "DescribeTasks", asked).toString().contains(DENIED));
       ok("wide", "StopTask", "{'cluster': 'prod', 'task': '%s'}".formatted(started));
@@ -461,7 +461,7 @@ class LeastRightsIT {
     AccessRule.Right right = writes ? AccessRule.Right.WRITE : AccessRule.Right.READ;
     var _ =
         client
-            .access()
+            .admin().access()
             .change(
                 List.of(
                     new AccessRule.Grant(key, right, Key.of(prefix)),

@@ -3,9 +3,9 @@ package dev.ordinal.manager.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.ordinal.client.AccessControl;
-import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.admin.AccessControl;
+import dev.ordinal.client.admin.AccessRule;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.CommonNames;
@@ -112,7 +112,7 @@ class TeamPropertyIT {
         cluster
             .store()
             .client()
-            .access()
+            .admin().access()
             .change(
                 List.of(new AccessRule.Grant("speech", AccessRule.Right.WRITE, right)), List.of());
     await().untilAsserted(() -> ok("speech", "CreateService", guest));
@@ -249,7 +249,7 @@ class TeamPropertyIT {
 
   @Test
   void aStoredRightThatVoidsTheLimitsOfATeamIsNamed() {
-    AccessControl access = cluster.store().client().access();
+    AccessControl access = cluster.store().client().admin().access();
     Key team = Key.of(ClusterRight.TEAM.prefix("default/audio"));
     var _ =
         access.change(

@@ -10,9 +10,9 @@ import dev.ordinal.agent.runtime.SimulatedRuntime;
 import dev.ordinal.batch.BatchMain;
 import dev.ordinal.batch.BatchScheduler;
 import dev.ordinal.batch.protocol.SchedulerApi;
-import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.admin.AccessRule;
 import dev.ordinal.http.HttpListener;
 import dev.ordinal.manager.ClusterMain;
 import dev.ordinal.manager.Manager;
@@ -117,7 +117,7 @@ final class TwoTeams implements AutoCloseable {
             ClusterRight.READ_FAMILY.prefix("common"))
         .forEach(prefix ->
             rules.add(new AccessRule.Grant(name, AccessRule.Right.WRITE, Key.of(prefix))));
-    var _ = client.access().change(rules, List.of());
+    var _ = client.admin().access().change(rules, List.of());
   }
 
   ClusterStore store() {

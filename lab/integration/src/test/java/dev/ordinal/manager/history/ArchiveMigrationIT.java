@@ -165,7 +165,7 @@ class ArchiveMigrationIT {
     }
     await()
         .ignoreExceptionsInstanceOf(OrdinalException.class)
-        .untilAsserted(() -> client.retention().setQuota(16L << 20));
+        .untilAsserted(() -> client.admin().retention().setQuota(16L << 20));
     Transaction probe = Transaction.blind().put(Key.of("probe"), Value.of("")).build();
     await()
         .until(() ->

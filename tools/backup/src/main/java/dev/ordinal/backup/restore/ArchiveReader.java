@@ -6,9 +6,9 @@ import dev.ordinal.cli.undo.BackupReader;
 import dev.ordinal.cli.undo.PastRows;
 import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.Key;
-import dev.ordinal.client.LeaseTrace;
-import dev.ordinal.client.LeasedRow;
+import dev.ordinal.client.Row;
 import dev.ordinal.client.StoreMoment;
+import dev.ordinal.client.admin.LeaseTrace;
 import dev.ordinal.terminal.MomentArgument;
 import java.util.Collection;
 import java.util.Map;
@@ -45,7 +45,7 @@ public final class ArchiveReader implements BackupReader {
     }
 
     @Override
-    public void scan(String prefix, Consumer<LeasedRow> each) {
+    public void scan(String prefix, Consumer<Row> each) {
       if (!prefix.isEmpty()) {
         snapshot.scan(Key.of(prefix), each);
         return;

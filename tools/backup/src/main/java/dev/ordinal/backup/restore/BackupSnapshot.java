@@ -5,16 +5,13 @@ import dev.ordinal.backup.archive.ArchiveOptions;
 import dev.ordinal.backup.archive.ChainReader;
 import dev.ordinal.backup.archive.Inspector;
 import dev.ordinal.backup.error.BackupException;
-import dev.ordinal.client.Content;
-import dev.ordinal.client.Counter;
 import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.Key;
-import dev.ordinal.client.LeaseTrace;
-import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.StoreMoment;
-import dev.ordinal.client.StoredValues;
+import dev.ordinal.client.admin.LeaseTrace;
+import dev.ordinal.client.internal.wire.RowCodec;
 import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.terminal.MomentArgument;
 import java.nio.file.Path;
@@ -88,8 +85,8 @@ public final class BackupSnapshot implements AutoCloseable {
   }
 
   /** Passes the rows with this prefix to {@code each}, ascending by key. */
-  public void scan(Key prefix, Consumer<LeasedRow> each) {
-    scratch.state().scan(prefix.toBytes(), row -> each.accept(decode(row)));
+  public void scan(Key prefix, Consumer<Row> each) {
+    scratch.state().scan(prefix.toBytes(), row -> each.accept(RowCodec.row(row)));
   }
 
   /**
@@ -107,19 +104,6 @@ public final class BackupSnapshot implements AutoCloseable {
     claimed.forEach(
         (key, sum) -> traces.put(key, new LeaseTrace(OptionalLong.empty(), OptionalLong.of(sum))));
     return traces;
-  }
-
-  private static LeasedRow decode(dev.ordinal.proto.store.v1.Row message) {
-    var counter = message.getCounter();
-    Content content =
-        message.hasCounter()
-            ? new Counter(counter.getValue(), counter.getLow(), counter.getHigh())
-            : StoredValues.of(
-                message.getValue(), message.getIsPool(), message.getAllocationsList());
-    Row row =
-        new Row(
-            Key.of(message.getKey().toByteArray()), content, OrderId.of(message.getModifiedAt()));
-    return new LeasedRow(row, message.getLease());
   }
 
   @Override

@@ -6,13 +6,10 @@ import dev.ordinal.backup.archive.Inspector;
 import dev.ordinal.backup.catalog.SegmentName;
 import dev.ordinal.backup.error.BackupException;
 import dev.ordinal.client.Change;
-import dev.ordinal.client.Content;
-import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.StoreMoment;
-import dev.ordinal.client.StoredValues;
-import dev.ordinal.proto.store.v1.Effect;
+import dev.ordinal.client.internal.wire.RecordDecoder;
 import dev.ordinal.proto.store.v1.Record;
 import dev.ordinal.terminal.MomentArgument;
 import java.time.Instant;
@@ -69,8 +66,7 @@ public final class BackupSpan implements AutoCloseable {
     for (SegmentName segment : segments) {
       for (Record record : reader.recordsOf(segment).toList()) {
         List<Change> changes =
-            record.getEffectsList().stream()
-                .map(BackupSpan::change)
+            RecordDecoder.decode(record).changes().stream()
                 .filter(change -> prefixes.stream().anyMatch(change.key()::startsWith))
                 .toList();
         if (record.getOrder() > passed
@@ -87,19 +83,6 @@ public final class BackupSpan implements AutoCloseable {
     return Optional.of(record.getTimeMillis())
         .filter(millis -> millis > 0)
         .map(Instant::ofEpochMilli);
-  }
-
-  private static Change change(Effect effect) {
-    var counter = effect.getCounter();
-    Content content =
-        switch (effect.getStateCase()) {
-          case VALUE ->
-              StoredValues.of(effect.getValue(), effect.getIsPool(), effect.getAllocationsList());
-          case COUNTER -> new Counter(counter.getValue(), counter.getLow(), counter.getHigh());
-          case DELETED, STATE_NOT_SET -> null;
-        };
-    return new Change(
-        Key.of(effect.getKey().toByteArray()), content, OrderId.of(effect.getPriorOrder()));
   }
 
   @Override

@@ -1,7 +1,6 @@
 package dev.ordinal.cli.demo;
 
-import dev.ordinal.client.Refusal;
-import dev.ordinal.client.ReplicaStatus;
+import dev.ordinal.client.admin.ReplicaStatus;
 import dev.ordinal.demo.run.SchedulerReport;
 import dev.ordinal.demo.run.SchedulerReport.Latency;
 import dev.ordinal.terminal.Table;
@@ -53,16 +52,10 @@ record DemoReport(
           report.placements().size(),
           report.unplaced().size(),
           report.attempts(),
-          byKind(report.refusals()),
+          report.refusals(),
           report.transactions(),
           Latency.of(List.of(report), SchedulerReport::committingMicros),
           report.unplacedExamples());
-    }
-
-    private static Map<String, Long> byKind(Map<Refusal.Kind, Long> refusals) {
-      Map<String, Long> named = new TreeMap<>();
-      refusals.forEach((kind, count) -> named.put(kind.name().toLowerCase(Locale.ROOT), count));
-      return named;
     }
   }
 

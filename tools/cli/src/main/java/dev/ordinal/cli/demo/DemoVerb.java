@@ -5,7 +5,7 @@ import dev.ordinal.cli.extension.ClusterExtension;
 import dev.ordinal.cli.extension.InstalledConsole;
 import dev.ordinal.cli.print.Printer;
 import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.client.ReplicaStatus;
+import dev.ordinal.client.admin.ReplicaStatus;
 import dev.ordinal.demo.model.Placement;
 import dev.ordinal.demo.pool.PoolSchedulers;
 import dev.ordinal.demo.run.SchedulerListener;
@@ -186,7 +186,7 @@ public final class DemoVerb extends Verb {
       Verification.Result verification =
           new Verification(store.schedulers(), addresses)
               .verify(client, acknowledged, classes.preempted());
-      List<ReplicaStatus> statuses = addresses.stream().map(client::status).toList();
+      List<ReplicaStatus> statuses = addresses.stream().map(client.admin()::status).toList();
       return DemoReport.of(
           new DemoReport.Work(members, classes.lines(workload.tasks())),
           verification,

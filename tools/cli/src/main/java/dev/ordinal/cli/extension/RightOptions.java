@@ -1,7 +1,7 @@
 package dev.ordinal.cli.extension;
 
-import dev.ordinal.client.AccessControl;
-import dev.ordinal.client.AccessRule;
+import dev.ordinal.client.admin.AccessControl;
+import dev.ordinal.client.admin.AccessRule;
 import java.util.List;
 import picocli.CommandLine.Command;
 

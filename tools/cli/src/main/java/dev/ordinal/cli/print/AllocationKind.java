@@ -1,6 +1,5 @@
 package dev.ordinal.cli.print;
 
-import dev.ordinal.client.AllocationRequest;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
@@ -14,7 +13,7 @@ public enum AllocationKind {
   NAME;
 
   /** {@code held} is one of a row's demands. */
-  public static AllocationKind of(AllocationRequest held) {
+  public static AllocationKind of(Demand held) {
     if (held.isReserving()) {
       return RESERVATION;
     }
@@ -22,7 +21,7 @@ public enum AllocationKind {
   }
 
   /** The demand that makes such an allocation. A name has no amounts. */
-  public AllocationRequest demand(Amounts amounts, Key pool) {
+  public Demand demand(Amounts amounts, Key pool) {
     return switch (this) {
       case ORDINARY -> Demand.of(amounts, pool);
       case RESERVATION -> Demand.of(amounts, pool).reserving();

@@ -1,15 +1,13 @@
 package dev.ordinal.cli.print;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.ordinal.client.AllocationRequest;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Change;
-import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
+import dev.ordinal.client.Demand;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Pool;
-import dev.ordinal.client.RecordStamp;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Value;
 import dev.ordinal.terminal.MomentArgument;
@@ -27,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The JSON forms of what the store holds; {@code docs/reference/cli.md} describes them. */
 public final class Shown {
-  /** A deletion and a counter, as {@link #text(Content)} writes them. */
+  /** A deletion and a counter, as {@link #text(Stored)} writes them. */
   private static final Pattern OTHER_CONTENT =
       Pattern.compile("\\(deleted\\)|\\S+ in \\[\\S+, \\S+]");
 
@@ -76,7 +74,7 @@ public final class Shown {
   /** What a row holds of a pool. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Allocated(Bytes pool, Map<String, Long> amounts, @Nullable String kind) {
-    static Allocated of(AllocationRequest held) {
+    static Allocated of(Demand held) {
       return new Allocated(
           Bytes.of(held.pools().getFirst().toBytes()),
           held.amounts().toMap(),
@@ -95,20 +93,21 @@ public final class Shown {
       @Nullable Boolean deleted,
       long modifiedAt) {
     public static Entry of(Row row) {
-      return of(row.key(), row.content(), row.modifiedAt().value());
+      return of(row.key(), Stored.of(row), row.modifiedAt().value());
     }
 
-    public static Entry of(Key key, @Nullable Content content, long modifiedAt) {
+    public static Entry of(Key key, @Nullable Stored stored, long modifiedAt) {
       Bytes name = Bytes.of(key.toBytes());
-      return switch (content) {
-        case null -> new Entry(name, null, null, null, null, true, modifiedAt);
+      if (stored == null) {
+        return new Entry(name, null, null, null, null, true, modifiedAt);
+      }
+      if (stored.pool() != null) {
+        return new Entry(name, null, null, PoolState.of(stored.pool()), null, null, modifiedAt);
+      }
+      List<Allocated> held = stored.demands().stream().map(Allocated::of).toList();
+      return switch (stored.content()) {
         case Counter counter -> new Entry(name, null, counter, null, null, null, modifiedAt);
-        case Value value -> {
-          PoolState pool = value.pool().map(PoolState::of).orElse(null);
-          Bytes bytes = pool == null ? Bytes.of(value.toBytes()) : null;
-          List<Allocated> held = value.demands().stream().map(Allocated::of).toList();
-          yield new Entry(name, bytes, null, pool, held.isEmpty() ? null : held, null, modifiedAt);
-        }
+        case Value value -> new Entry(name, Bytes.of(value.toBytes()), null, null, held.isEmpty() ? null : held, null, modifiedAt);
       };
     }
   }
@@ -126,7 +125,7 @@ public final class Shown {
       @Nullable String time,
       @Nullable String caller) {}
 
-  public static Logged of(JournalRecord shown, RecordStamp stamp) {
+  public static Logged of(JournalRecord shown) {
     return new Logged(
         shown.order().value(),
         shown.author().slot(),
@@ -135,12 +134,12 @@ public final class Shown {
         shown.labels(),
         shown.changes().stream().map(change -> of(change, shown.order().value())).toList(),
         hex(shown.digest()),
-        stamp.time().map(MomentArgument::text).orElse(null),
-        stamp.caller().orElse(null));
+        shown.time().map(MomentArgument::text).orElse(null),
+        shown.caller().orElse(null));
   }
 
   private static Entry of(Change change, long order) {
-    return Entry.of(change.key(), change.content(), order);
+    return Entry.of(change.key(), Stored.after(change), order);
   }
 
   /** A key for display before an equals sign. An equals sign within the key is escaped. */
@@ -149,22 +148,24 @@ public final class Shown {
   }
 
   /** A key's content for display. */
-  public static String text(@Nullable Content content) {
-    return switch (content) {
-      case null -> "(deleted)";
-      case Value value ->
-          value
-              .pool()
-              .map(pool -> pool + (pool.isName() ? "  (name)" : "  (pool)"))
-              .orElseGet(() -> text(value) + note(value.demands()));
+  public static String text(@Nullable Stored stored) {
+    if (stored == null) {
+      return "(deleted)";
+    }
+    Pool pool = stored.pool();
+    if (pool != null) {
+      return pool + (pool.isName() ? "  (name)" : "  (pool)");
+    }
+    return switch (stored.content()) {
+      case Value value -> text(value) + note(stored.demands());
       case Counter(long value, long low, long high) ->
           "%,d in [%,d, %,d]".formatted(value, low, high);
     };
   }
 
-  private static String note(List<AllocationRequest> held) {
+  private static String note(List<Demand> held) {
     StringJoiner note = new StringJoiner(", ", "  (holds ", ")").setEmptyValue("");
-    for (AllocationRequest each : held) {
+    for (Demand each : held) {
       String amounts = each.amounts().equals(Amounts.NONE) ? "0" : each.amounts().toString();
       String what =
           switch (AllocationKind.of(each)) {

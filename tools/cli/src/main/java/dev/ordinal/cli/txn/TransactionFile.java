@@ -1,7 +1,6 @@
 package dev.ordinal.cli.txn;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.ordinal.client.AllocationRequest;
 import dev.ordinal.client.Alternative;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Counter;
@@ -293,8 +292,8 @@ public record TransactionFile(
       return Tenure.limited(time.orElseThrow());
     }
 
-    private static AllocationRequest[] demands(List<DemandJson> demands) {
-      return demands.stream().map(DemandJson::demand).toArray(AllocationRequest[]::new);
+    private static Demand[] demands(List<DemandJson> demands) {
+      return demands.stream().map(DemandJson::demand).toArray(Demand[]::new);
     }
 
     private Operation onPool(Key on) {
@@ -323,12 +322,12 @@ public record TransactionFile(
       boolean forced,
       boolean reserving,
       boolean exclusive) {
-    AllocationRequest demand() {
+    Demand demand() {
       List<Key> keys = pools.stream().map(Key::of).toList();
       require(
           exclusive == (amounts == null),
           "the demand for %s needs either \"amounts\" or \"exclusive\": true".formatted(keys));
-      AllocationRequest demand =
+      Demand demand =
           amounts == null ? Demand.exclusive(keys) : Demand.of(Amounts.of(amounts), keys);
       demand = distinct == null ? demand : demand.distinct(distinct);
       demand = reserving ? demand.reserving() : demand;

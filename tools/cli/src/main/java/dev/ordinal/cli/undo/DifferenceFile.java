@@ -1,12 +1,11 @@
 package dev.ordinal.cli.undo;
 
 import dev.ordinal.cli.print.AllocationKind;
-import dev.ordinal.client.AllocationRequest;
+import dev.ordinal.cli.print.Stored;
 import dev.ordinal.client.Amounts;
-import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
+import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
-import dev.ordinal.client.StoredValues;
 import dev.ordinal.client.Value;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -94,13 +93,13 @@ final class DifferenceFile implements AutoCloseable {
         out.writeLong(low);
         out.writeLong(high);
       }
-      case Value value when value.pool().isPresent() -> {
+      case Value value when side.stored().pool() != null -> {
         out.write(POOL);
         out.writeUTF(value.text());
       }
       case Value value -> {
         out.write(VALUE);
-        writeValue(value);
+        writeValue(value, side.stored().demands());
       }
     }
     out.writeLong(side.lease());
@@ -108,36 +107,34 @@ final class DifferenceFile implements AutoCloseable {
   }
 
   private static @Nullable KeyContent readSide(DataInputStream in) throws IOException {
-    Content content =
-        switch (in.readByte()) {
+    Stored stored = switch (in.readByte()) {
           case ABSENT -> null;
-          case COUNTER -> new Counter(in.readLong(), in.readLong(), in.readLong());
-          case POOL -> StoredValues.pool(in.readUTF());
+          case COUNTER -> Stored.of(new Counter(in.readLong(), in.readLong(), in.readLong()));
+          case POOL -> Stored.ofPool(in.readUTF());
           case VALUE -> readValue(in);
           default -> throw new IOException("the temporary file of differences is damaged");
         };
-    return content == null ? null : new KeyContent(content, in.readLong(), in.readLong());
+    return stored == null ? null : new KeyContent(stored, in.readLong(), in.readLong());
   }
 
-  private void writeValue(Value value) throws IOException {
-    List<AllocationRequest> allocations = value.demands();
+  private void writeValue(Value value, List<Demand> allocations) throws IOException {
     writeBytes(value.toBytes());
     out.write(allocations.size());
-    for (AllocationRequest each : allocations) {
+    for (Demand each : allocations) {
       out.writeUTF(AllocationKind.of(each).name());
       out.writeUTF(each.amounts().toString());
       writeBytes(each.pools().getFirst().toBytes());
     }
   }
 
-  private static Value readValue(DataInputStream in) throws IOException {
+  private static Stored readValue(DataInputStream in) throws IOException {
     Value value = Value.of(readBytes(in));
-    List<AllocationRequest> allocations = new ArrayList<>();
+    List<Demand> allocations = new ArrayList<>();
     for (int left = in.readByte(); left > 0; left--) {
       AllocationKind kind = AllocationKind.valueOf(in.readUTF());
       allocations.add(kind.demand(Amounts.parse(in.readUTF()), Key.of(readBytes(in))));
     }
-    return StoredValues.holding(value, allocations);
+    return Stored.of(value).holding(allocations);
   }
 
   private void writeBytes(byte[] bytes) throws IOException {

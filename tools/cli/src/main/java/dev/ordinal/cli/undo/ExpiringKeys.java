@@ -3,7 +3,6 @@ package dev.ordinal.cli.undo;
 import dev.ordinal.client.Change;
 import dev.ordinal.client.Consistency;
 import dev.ordinal.client.Content;
-import dev.ordinal.client.JournalRange;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
@@ -13,6 +12,7 @@ import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.client.Value;
+import dev.ordinal.client.admin.JournalRange;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
@@ -55,7 +55,7 @@ public final class ExpiringKeys {
     rows.scan(
         ELECTIONS,
         row -> {
-          byte[] key = row.row().key().toBytes();
+          byte[] key = row.key().toBytes();
           if (key.length > ELECTION_HEADER_BYTES) {
             keys.add(Key.of(Arrays.copyOfRange(key, ELECTION_HEADER_BYTES, key.length)));
           }
@@ -66,8 +66,8 @@ public final class ExpiringKeys {
   public void addLeased(OrdinalClient client, String prefix) {
     KeyRange range = RowComparison.under(prefix);
     RowProgress progress = new RowProgress("leases checked", say);
-    for (long id : client.leases().ids()) {
-      client.leases().describe(id).stream()
+    for (long id : client.admin().leases().ids()) {
+      client.admin().leases().describe(id).stream()
           .flatMap(lease -> lease.keys().stream())
           .filter(range::contains)
           .forEach(keys::add);
@@ -83,11 +83,7 @@ public final class ExpiringKeys {
     Set<Key> expired = new HashSet<>();
     for (long after = then.value(); after < now.value(); after += ORDERS_A_READ) {
       OrderId through = OrderId.of(Math.min(now.value(), after + ORDERS_A_READ));
-      new JournalRange(OrderId.of(after), through, prefixes)
-          .forEach(
-              client,
-              READ_TIMEOUT,
-              (record, _) -> {
+      client.admin().read(new JournalRange(OrderId.of(after), through, prefixes), READ_TIMEOUT, record -> {
                 progress.run();
                 expiredBy(record).forEach(key -> collect(key, expired, past));
               });

@@ -3,11 +3,11 @@ package dev.ordinal.cli.undo;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Guard;
 import dev.ordinal.client.Key;
-import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
+import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
@@ -210,7 +210,7 @@ public final class GuardedWriter {
     return outcome instanceof Outcome.Refused refused
             && !refused.refusals().isEmpty()
             && refused.poolRefusal(0).isEmpty()
-        ? Optional.ofNullable(refused.refusals().getFirst().key())
+        ? refused.refusals().getFirst().key()
         : Optional.empty();
   }
 
@@ -220,7 +220,7 @@ public final class GuardedWriter {
     expected.forEach((key, seen) -> {
       if (seen == null && !freedNames.contains(key)) {
         transaction.require(Guard.absent(key));
-      } else if (seen != null && seen.content() instanceof Value value && value.pool().isEmpty()) {
+      } else if (seen != null && seen.stored().isValue() && seen.content() instanceof Value value) {
         transaction.require(Guard.valueEquals(key, value));
       }
     });
@@ -239,8 +239,10 @@ public final class GuardedWriter {
   }
 
   private boolean changesPool(Operation operation) {
-    return operation instanceof Operation.Put
-        && KeyContent.pool(expected.get(operation.key())) != null;
+    return switch (operation) {
+      case Operation.ResizePool _, Operation.SetCapacity _, Operation.ClosePool _, Operation.OpenPool _ -> KeyContent.pool(expected.get(operation.key())) != null;
+      default -> false;
+    };
   }
 
   /**
@@ -252,7 +254,7 @@ public final class GuardedWriter {
     List<Key> existing =
         expected.keySet().stream().filter(key -> expected.get(key) != null).toList();
     Snapshot now = client.snapshot();
-    Map<Key, LeasedRow> rows = now.getAllWithLeases(existing);
+    Map<Key, Row> rows = now.getAll(existing);
     boolean hasCounters = false;
     for (Key key : existing) {
       KeyContent seen = Objects.requireNonNull(expected.get(key));

@@ -37,7 +37,7 @@ public final class HistoryHold implements AutoCloseable {
 
   private void place(OrderId order) {
     try {
-      var _ = client.retention().hold(name, order, LEASE);
+      var _ = client.admin().retention().hold(name, order, LEASE);
       placed = true;
     } catch (OrdinalException failure) {
       if (failure.kind() == OrdinalException.Kind.REFUSED) {
@@ -51,7 +51,7 @@ public final class HistoryHold implements AutoCloseable {
     timer.close();
     try {
       if (placed) {
-        var _ = client.retention().release(name);
+        var _ = client.admin().retention().release(name);
       }
     } catch (OrdinalException _) {
       // It expires by itself.

@@ -1,46 +1,50 @@
 package dev.ordinal.cli.undo;
 
-import dev.ordinal.client.AllocationRequest;
+import dev.ordinal.cli.print.Stored;
 import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
+import dev.ordinal.client.Demand;
+import dev.ordinal.client.Internals;
 import dev.ordinal.client.Key;
-import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.Pool;
-import dev.ordinal.client.StoredValues;
-import dev.ordinal.client.Value;
+import dev.ordinal.client.Row;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a key holds, and for how long.
  *
- * @param lease as in {@link LeasedRow}
+ * @param lease the ID of its lease, which is negative for a time to live; 0 for none
  * @param ttlMillis the time to live that it is to be written with; 0 for a row that was read
  */
-public record KeyContent(Content content, long lease, long ttlMillis) {
+public record KeyContent(Stored stored, long lease, long ttlMillis) {
+  private static final long PERMANENT = 0;
   private static final long TIME_TO_LIVE = -1;
 
-  public KeyContent(Content content, long lease) {
-    this(content, lease, 0);
+  static KeyContent withTimeToLive(Stored stored, long ttlMillis) {
+    return new KeyContent(stored, TIME_TO_LIVE, ttlMillis);
   }
 
-  static KeyContent withTimeToLive(Content content, long ttlMillis) {
-    return new KeyContent(content, TIME_TO_LIVE, ttlMillis);
+  public static KeyContent permanent(Stored stored) {
+    return new KeyContent(stored, PERMANENT, 0);
   }
 
-  public static KeyContent permanent(Content content) {
-    return new KeyContent(content, LeasedRow.NO_LEASE);
+  static KeyContent read(Row row) {
+    return new KeyContent(Stored.of(row), Internals.details(row).expiry(), 0);
+  }
+
+  public Content content() {
+    return stored.content();
   }
 
   /** Null for a key that does not exist. */
-  public static @Nullable KeyContent of(@Nullable LeasedRow row) {
-    return row == null ? null : new KeyContent(row.row().content(), row.lease());
+  public static @Nullable KeyContent of(@Nullable Row row) {
+    return row == null ? null : read(row);
   }
 
   public boolean isPermanent() {
-    return lease == LeasedRow.NO_LEASE;
+    return lease == PERMANENT;
   }
 
   public boolean hasLease() {
@@ -53,12 +57,12 @@ public record KeyContent(Content content, long lease, long ttlMillis) {
 
   /** Whether {@code side} can depend on a lease. */
   public static boolean needsTrace(@Nullable KeyContent side) {
-    return side != null && (!side.isPermanent() || side.content instanceof Counter);
+    return side != null && (!side.isPermanent() || side.content() instanceof Counter);
   }
 
   /** Null unless {@code side} is a pool or a name. */
   static @Nullable Pool pool(@Nullable KeyContent side) {
-    return side != null && side.content instanceof Value value ? value.pool().orElse(null) : null;
+    return side == null ? null : side.stored.pool();
   }
 
   static boolean isName(@Nullable KeyContent side) {
@@ -72,8 +76,8 @@ public record KeyContent(Content content, long lease, long ttlMillis) {
   }
 
   /** Each as the demand that makes it, which has one candidate. */
-  static List<AllocationRequest> allocations(@Nullable KeyContent side) {
-    return side != null && side.content instanceof Value value ? value.demands() : List.of();
+  static List<Demand> allocations(@Nullable KeyContent side) {
+    return side == null ? List.of() : side.stored.demands();
   }
 
   static List<Key> heldPools(@Nullable KeyContent side) {
@@ -81,24 +85,23 @@ public record KeyContent(Content content, long lease, long ttlMillis) {
   }
 
   /** What {@code side} holds of one pool. */
-  static List<AllocationRequest> heldOf(Key pool, @Nullable KeyContent side) {
+  static List<Demand> heldOf(Key pool, @Nullable KeyContent side) {
     return allocations(side).stream().filter(each -> each.pools().contains(pool)).toList();
   }
 
   static boolean reserves(@Nullable KeyContent side) {
-    return allocations(side).stream().anyMatch(AllocationRequest::isReserving);
+    return allocations(side).stream().anyMatch(Demand::isReserving);
   }
 
   /** {@code side} with other allocations. Only a value has any. */
-  static @Nullable KeyContent holding(@Nullable KeyContent side, List<AllocationRequest> held) {
-    return side != null && side.content instanceof Value value && value.pool().isEmpty()
-        ? new KeyContent(StoredValues.holding(value, held), side.lease, side.ttlMillis)
+  static @Nullable KeyContent holding(@Nullable KeyContent side, List<Demand> held) {
+    return side != null && side.stored.isValue() ? new KeyContent(side.stored.holding(held), side.lease, side.ttlMillis)
         : side;
   }
 
-  static List<AllocationRequest> withoutReservations(@Nullable KeyContent side) {
+  static List<Demand> withoutReservations(@Nullable KeyContent side) {
     return allocations(side).stream()
-        .filter(Predicate.not(AllocationRequest::isReserving))
+        .filter(Predicate.not(Demand::isReserving))
         .toList();
   }
 
@@ -110,9 +113,7 @@ public record KeyContent(Content content, long lease, long ttlMillis) {
   }
 
   boolean hasContentOf(KeyContent other) {
-    return content.equals(other.content)
-        && Objects.equals(pool(this), pool(other))
-        && allocations(this).equals(allocations(other));
+    return stored.equals(other.stored);
   }
 
   /** As {@link #isSameAs}, but without the use of a pool, which only follows from other rows. */

@@ -1,8 +1,8 @@
 package dev.ordinal.cli.undo;
 
-import dev.ordinal.client.AllocationRequest;
 import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
+import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.Pool;
@@ -84,12 +84,10 @@ record KeyWrite(KeyDifference difference, Map<Key, PoolPlan> plans) {
     switch (content(difference.after())) {
       case null -> {}
       case Counter counter -> all.addAll(setCounter(counter));
-      case Value value ->
-          all.addAll(
-              value
-                  .pool()
-                  .map(this::setPool)
-                  .orElseGet(() -> List.of(put(value, tenure(rounding)))));
+      case Value value -> {
+        Pool pool = KeyContent.pool(difference.after());
+        all.addAll(pool == null ? List.of(put(value, tenure(rounding))) : setPool(pool));
+      }
     }
     all.addAll(afterwards);
     return all;
@@ -122,9 +120,7 @@ record KeyWrite(KeyDifference difference, Map<Key, PoolPlan> plans) {
     return difference.before() != null
         && !(content(difference.before()) instanceof Counter
             && content(difference.after()) instanceof Counter)
-        && !(content(difference.before()) instanceof Value before
-            && content(difference.after()) instanceof Value after
-            && before.pool().isPresent() == after.pool().isPresent());
+        && !(content(difference.before()) instanceof Value && content(difference.after()) instanceof Value && (KeyContent.pool(difference.before()) == null) == (KeyContent.pool(difference.after()) == null));
   }
 
   private List<Operation> setPool(Pool pool) {
@@ -163,12 +159,12 @@ record KeyWrite(KeyDifference difference, Map<Key, PoolPlan> plans) {
     if (!difference.changesAllocations()) {
       return Operation.put(difference.key(), value, tenure);
     }
-    AllocationRequest[] demands =
-        value.demands().stream().map(this::demand).toArray(AllocationRequest[]::new);
+    Demand[] demands =
+        KeyContent.allocations(difference.after()).stream().map(this::demand).toArray(Demand[]::new);
     return Operation.allocate(difference.key(), value, tenure, demands);
   }
 
-  private AllocationRequest demand(AllocationRequest wanted) {
+  private Demand demand(Demand wanted) {
     Key pool = wanted.pools().getFirst();
     boolean exceeds =
         planOf(pool).exceeded().stream().anyMatch(name -> wanted.amounts().get(name) > 0);
@@ -177,7 +173,7 @@ record KeyWrite(KeyDifference difference, Map<Key, PoolPlan> plans) {
 
   /** A row may keep its part without forcing or opening the pool, which need the right to write. */
   private boolean keeps(Key pool) {
-    List<AllocationRequest> held = KeyContent.heldOf(pool, difference.before());
+    List<Demand> held = KeyContent.heldOf(pool, difference.before());
     return held.stream()
         .filter(each -> !each.isReserving())
         .toList()
@@ -200,7 +196,7 @@ record KeyWrite(KeyDifference difference, Map<Key, PoolPlan> plans) {
     for (Operation operation : operations) {
       bytes += OVERHEAD_BYTES + 2L * operation.key().toBytes().length;
     }
-    for (AllocationRequest each : KeyContent.allocations(difference.after())) {
+    for (Demand each : KeyContent.allocations(difference.after())) {
       bytes +=
           OVERHEAD_BYTES
               + each.pools().getFirst().toBytes().length

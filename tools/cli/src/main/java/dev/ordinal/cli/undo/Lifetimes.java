@@ -1,8 +1,8 @@
 package dev.ordinal.cli.undo;
 
-import dev.ordinal.client.LeaseTrace;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
+import dev.ordinal.client.admin.LeaseTrace;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -35,12 +35,12 @@ public final class Lifetimes {
     }
     return past.hasLease() && isSameHistory && isUsable.computeIfAbsent(past.lease(), this::ask)
         ? past
-        : KeyContent.withTimeToLive(past.content(), times.millis(trace.remainingMillis()));
+        : KeyContent.withTimeToLive(past.stored(), times.millis(trace.remainingMillis()));
   }
 
   private boolean ask(long lease) {
     try {
-      return client.leases().describe(lease).isPresent();
+      return client.admin().leases().describe(lease).isPresent();
     } catch (OrdinalException failure) {
       if (failure.kind() != OrdinalException.Kind.REFUSED) {
         throw failure;

@@ -1,8 +1,9 @@
 package dev.ordinal.cli.undo;
+import dev.ordinal.cli.print.Stored;
 
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
-import dev.ordinal.client.LeaseTrace;
+import dev.ordinal.client.admin.LeaseTrace;
 import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,7 @@ public final class LiveRows {
               .formatted(key, sum, low, high));
     }
     return new KeyDifference(
-        key, present, KeyContent.permanent(new Counter(sum.longValue(), low, high)));
+        key, present, KeyContent.permanent(Stored.of(new Counter(sum.longValue(), low, high))));
   }
 
   /**

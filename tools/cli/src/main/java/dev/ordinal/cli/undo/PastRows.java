@@ -3,11 +3,11 @@ package dev.ordinal.cli.undo;
 import dev.ordinal.client.Consistency;
 import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.Key;
-import dev.ordinal.client.LeaseTrace;
-import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.client.StoreMoment;
+import dev.ordinal.client.admin.LeaseTrace;
 import java.util.Collection;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -20,7 +20,7 @@ public interface PastRows extends AutoCloseable {
   HistoryId history();
 
   /** Passes the rows under {@code prefix} to {@code each}, ascending. The prefix may be empty. */
-  void scan(String prefix, Consumer<LeasedRow> each);
+  void scan(String prefix, Consumer<Row> each);
 
   /** How {@code keys} depended on leases at the moment. */
   Function<Key, LeaseTrace> traces(Collection<Key> keys);
@@ -43,15 +43,15 @@ public interface PastRows extends AutoCloseable {
       }
 
       @Override
-      public void scan(String prefix, Consumer<LeasedRow> each) {
-        try (Stream<LeasedRow> rows = snapshot.scanWithLeases(RowComparison.under(prefix))) {
+      public void scan(String prefix, Consumer<Row> each) {
+        try (Stream<Row> rows = snapshot.scan(RowComparison.under(prefix))) {
           rows.forEach(each);
         }
       }
 
       @Override
       public Function<Key, LeaseTrace> traces(Collection<Key> keys) {
-        return LeaseTrace.of(client, snapshot, keys);
+        return client.admin().leases().trace(snapshot, keys);
       }
     };
   }

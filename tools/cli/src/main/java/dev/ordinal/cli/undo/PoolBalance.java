@@ -1,7 +1,7 @@
 package dev.ordinal.cli.undo;
 
-import dev.ordinal.client.AllocationRequest;
 import dev.ordinal.client.Amounts;
+import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Pool;
 import java.math.BigInteger;
@@ -74,8 +74,8 @@ final class PoolBalance {
 
   /** Adds the difference of a row. */
   void add(KeyDifference row) {
-    List<AllocationRequest> freed = KeyContent.heldOf(key, row.before());
-    List<AllocationRequest> taken = KeyContent.heldOf(key, row.after());
+    List<Demand> freed = KeyContent.heldOf(key, row.before());
+    List<Demand> taken = KeyContent.heldOf(key, row.after());
     Map<String, BigInteger> gain = new TreeMap<>();
     freed.forEach(each -> sum(each.isReserving() ? standing : gain, each.amounts(), -1));
     taken.forEach(each -> sum(each.isReserving() ? reserving : gain, each.amounts(), 1));
@@ -89,13 +89,13 @@ final class PoolBalance {
         leaving.merge(dimension, amount.negate(), BigInteger::add);
       }
     });
-    if (taken.stream().anyMatch(AllocationRequest::isExclusive)) {
+    if (taken.stream().anyMatch(Demand::isExclusive)) {
       namer = row.key();
     }
-    if (!taken.stream().allMatch(AllocationRequest::isExclusive)) {
+    if (!taken.stream().allMatch(Demand::isExclusive)) {
       taker = row.key();
     }
-    if (taken.stream().anyMatch(AllocationRequest::isReserving)) {
+    if (taken.stream().anyMatch(Demand::isReserving)) {
       reserver = row.key();
       reservingRows++;
     }

@@ -2,9 +2,9 @@ package dev.ordinal.cli.undo;
 
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Key;
-import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Pool;
+import dev.ordinal.client.Row;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -120,7 +120,7 @@ public final class PoolChanges implements AutoCloseable {
     List<String> problems = new ArrayList<>();
     for (List<Key> keys :
         balances.keySet().stream().gather(Gatherers.windowFixed(POOLS_A_READ)).toList()) {
-      Map<Key, LeasedRow> present = client.snapshot().getAllWithLeases(keys);
+      Map<Key, Row> present = client.snapshot().getAll(keys);
       for (Key key : keys) {
         PoolBalance balance = Objects.requireNonNull(balances.get(key));
         settle(key, balance, present.get(key)).ifPresent(problems::add);
@@ -139,7 +139,7 @@ public final class PoolChanges implements AutoCloseable {
   }
 
   /** Plans the changes of a pool, or returns what prevents them. */
-  private Optional<String> settle(Key pool, PoolBalance balance, @Nullable LeasedRow present) {
+  private Optional<String> settle(Key pool, PoolBalance balance, @Nullable Row present) {
     balance.startFrom(KeyContent.of(present), sourceUse.getOrDefault(pool, Amounts.NONE));
     Optional<String> problem = balance.problem(isIncluded.test(pool));
     if (problem.isEmpty()) {

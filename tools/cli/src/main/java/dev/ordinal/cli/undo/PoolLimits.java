@@ -6,8 +6,8 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Pool;
-import dev.ordinal.client.ReplicaHealth;
 import dev.ordinal.client.Value;
+import dev.ordinal.client.admin.ReplicaStatus;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -40,7 +40,7 @@ public enum PoolLimits {
 
   private static Optional<PoolLimits> at(OrdinalClient client, String address) {
     try {
-      String level = client.health(address).map(ReplicaHealth::featureLevel).orElse("0.2");
+      String level = client.health(address).map(ReplicaStatus::featureLevel).orElse("0.2");
       if (level.matches("0\\.[1-6]")) {
         return Optional.of(BELOW_0_7);
       }

@@ -1,8 +1,9 @@
 package dev.ordinal.cli.undo;
+import dev.ordinal.cli.print.Stored;
 
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
-import dev.ordinal.client.LeaseTrace;
+import dev.ordinal.client.admin.LeaseTrace;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -71,7 +72,7 @@ public final class RevertedKeys {
         untraced.add(change.key());
         return;
       }
-      wanted = KeyContent.permanent(LiveRows.unclaimed(counter, past.claimed().getAsLong()));
+      wanted = KeyContent.permanent(Stored.of(LiveRows.unclaimed(counter, past.claimed().getAsLong())));
     }
     if (leftAlone != null && (past.claimed().orElse(0) != 0 || present.claimed().orElse(0) != 0)) {
       leased.add(change.key());

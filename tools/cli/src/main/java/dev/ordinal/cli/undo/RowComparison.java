@@ -2,7 +2,7 @@ package dev.ordinal.cli.undo;
 
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
-import dev.ordinal.client.LeasedRow;
+import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
 import java.util.Iterator;
 import java.util.function.BiConsumer;
@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares two states by merging their rows in key order, in constant memory. */
 public final class RowComparison {
-  private final Iterator<LeasedRow> rows;
+  private final Iterator<Row> rows;
   private final BiConsumer<Key, @Nullable KeyContent> onKey;
   private final Consumer<KeyDifference> each;
-  private @Nullable LeasedRow next;
+  private @Nullable Row next;
 
   private RowComparison(
-      Iterator<LeasedRow> rows,
+      Iterator<Row> rows,
       BiConsumer<Key, @Nullable KeyContent> onKey,
       Consumer<KeyDifference> each) {
     this.rows = rows;
@@ -38,7 +38,7 @@ public final class RowComparison {
       String prefix,
       BiConsumer<Key, @Nullable KeyContent> onKey,
       Consumer<KeyDifference> each) {
-    try (Stream<LeasedRow> rows = after.scanWithLeases(under(prefix))) {
+    try (Stream<Row> rows = after.scan(under(prefix))) {
       RowComparison comparison = new RowComparison(rows.iterator(), onKey, each);
       comparison.advance();
       before.scan(prefix, comparison::meet);
@@ -51,12 +51,12 @@ public final class RowComparison {
     return prefix.isEmpty() ? KeyRange.all() : KeyRange.prefix(prefix);
   }
 
-  private void meet(LeasedRow earlier) {
-    Key key = earlier.row().key();
+  private void meet(Row earlier) {
+    Key key = earlier.key();
     addUntil(key);
-    KeyContent before = new KeyContent(earlier.row().content(), earlier.lease());
+    KeyContent before = KeyContent.read(earlier);
     KeyContent after = null;
-    if (next != null && next.row().key().equals(key)) {
+    if (next != null && next.key().equals(key)) {
       after = KeyContent.of(next);
       advance();
     }
@@ -68,10 +68,10 @@ public final class RowComparison {
 
   /** Reports the later state's rows before {@code end} as added; null: all that are left. */
   private void addUntil(@Nullable Key end) {
-    while (next != null && (end == null || next.row().key().compareTo(end) < 0)) {
-      LeasedRow added = next;
-      onKey.accept(added.row().key(), null);
-      each.accept(new KeyDifference(added.row().key(), null, KeyContent.of(added)));
+    while (next != null && (end == null || next.key().compareTo(end) < 0)) {
+      Row added = next;
+      onKey.accept(added.key(), null);
+      each.accept(new KeyDifference(added.key(), null, KeyContent.of(added)));
       advance();
     }
   }

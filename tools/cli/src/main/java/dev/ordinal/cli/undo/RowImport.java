@@ -1,10 +1,10 @@
 package dev.ordinal.cli.undo;
 
 import dev.ordinal.client.Key;
-import dev.ordinal.client.LeaseTrace;
-import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
+import dev.ordinal.client.admin.LeaseTrace;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,9 +49,9 @@ public final class RowImport {
     wanted.put(
         line.key(),
         line.expires()
-            ? KeyContent.withTimeToLive(line.content(), times.millis(line.ttlMillis()))
-            : KeyContent.permanent(line.content()));
-    bytes += KeyWrite.size(line.content());
+            ? KeyContent.withTimeToLive(line.stored(), times.millis(line.ttlMillis()))
+            : KeyContent.permanent(line.stored()));
+    bytes += KeyWrite.size(line.stored().content());
     if (wanted.size() == KEYS_MAX || bytes >= BYTES_MAX) {
       flush();
     }
@@ -63,12 +63,12 @@ public final class RowImport {
       writer.flush();
     }
     Snapshot now = client.snapshot();
-    Map<Key, LeasedRow> present = now.getAllWithLeases(wanted.keySet());
+    Map<Key, Row> present = now.getAll(wanted.keySet());
     List<Key> dependent =
         present.keySet().stream()
             .filter(key -> KeyContent.needsTrace(KeyContent.of(present.get(key))))
             .toList();
-    Function<Key, LeaseTrace> traces = LeaseTrace.of(client, now, dependent);
+    Function<Key, LeaseTrace> traces = client.admin().leases().trace(now, dependent);
     wanted.forEach((key, after) -> {
       KeyContent before = KeyContent.of(present.get(key));
       pools.forget(key);

@@ -1,14 +1,13 @@
 package dev.ordinal.cli.undo;
 
 import dev.ordinal.cli.print.AllocationKind;
-import dev.ordinal.client.AllocationRequest;
+import dev.ordinal.cli.print.Stored;
 import dev.ordinal.client.Amounts;
-import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
-import dev.ordinal.client.StoredValues;
 import dev.ordinal.client.Value;
+import dev.ordinal.client.internal.wire.PoolText;
 import dev.ordinal.common.Printable;
 import dev.ordinal.terminal.JsonInput;
 import dev.ordinal.terminal.TextLines;
@@ -49,25 +48,24 @@ public final class RowLines {
    * @param expires whether the key had a lease or a time to live
    * @param ttlMillis what was left of that, if the line has it
    */
-  public record Line(Key key, Content content, boolean expires, OptionalLong ttlMillis) {
+  public record Line(Key key, Stored stored, boolean expires, OptionalLong ttlMillis) {
     /** Whether it is a pool, or has allocations. */
     public boolean usesPools() {
-      return content instanceof Value value
-          && (value.pool().isPresent() || !value.allocations().isEmpty());
+      return stored.pool() != null || !stored.demands().isEmpty();
     }
 
     /** The same line, with other names for the pools of its allocations. */
     public Line withPools(UnaryOperator<Key> rename) {
-      if (!(content instanceof Value value) || value.allocations().isEmpty()) {
+      if (stored.demands().isEmpty()) {
         return this;
       }
-      List<AllocationRequest> renamed =
-          value.demands().stream()
+      List<Demand> renamed =
+          stored.demands().stream()
               .map(each ->
                   AllocationKind.of(each)
                       .demand(each.amounts(), rename.apply(each.pools().getFirst())))
               .toList();
-      return new Line(key, StoredValues.holding(value, renamed), expires, ttlMillis);
+      return new Line(key, stored.holding(renamed), expires, ttlMillis);
     }
   }
 
@@ -173,8 +171,8 @@ public final class RowLines {
           "%s is a row of the access rules or of an election, and cannot be imported"
               .formatted(key));
     }
-    Content content = content(line);
-    if (ExpiringKeys.isLock(content)) {
+    Stored stored = stored(line);
+    if (ExpiringKeys.isLock(stored.content())) {
       throw new IllegalArgumentException(
           "%s is a held lock, which would never be released; remove this line".formatted(key));
     }
@@ -184,12 +182,12 @@ public final class RowLines {
       throw new IllegalArgumentException(
           "only a line with a value can have 'expires' or 'ttlMillis'");
     }
-    if (!expires && KeyContent.reserves(KeyContent.permanent(content))) {
+    if (!expires && KeyContent.reserves(KeyContent.permanent(stored))) {
       throw new IllegalArgumentException(
           "%s holds a reservation, which must end; add \"ttlMillis\" or \"expires\": true"
               .formatted(key));
     }
-    return new Line(key, content, expires, ttlMillis);
+    return new Line(key, stored, expires, ttlMillis);
   }
 
   private static OptionalLong ttlMillis(JsonNode line) {
@@ -206,20 +204,20 @@ public final class RowLines {
     return OptionalLong.of(millis);
   }
 
-  private static Content content(JsonNode line) {
+  private static Stored stored(JsonNode line) {
     if (line.has("value")) {
-      Value value = Value.of(bytes(line.get("value"), "the value"));
+      Stored value = Stored.of(Value.of(bytes(line.get("value"), "the value")));
       return line.has("allocations")
-          ? StoredValues.holding(value, allocations(line.get("allocations")))
+          ? value.holding(allocations(line.get("allocations")))
           : value;
     }
     if (line.has("allocations")) {
       throw new IllegalArgumentException("only a line with a value can have allocations");
     }
-    return line.has("pool") ? pool(line.get("pool")) : counter(line.get("counter"));
+    return line.has("pool") ? pool(line.get("pool")) : Stored.of(counter(line.get("counter")));
   }
 
-  private static List<AllocationRequest> allocations(JsonNode list) {
+  private static List<Demand> allocations(JsonNode list) {
     if (!list.isArray() || list.size() > Demand.PER_ROW_MAX) {
       throw new IllegalArgumentException(
           "allocations must be a list of at most %d objects, but is %s"
@@ -228,7 +226,7 @@ public final class RowLines {
     return list.valueStream().map(RowLines::allocation).toList();
   }
 
-  private static AllocationRequest allocation(JsonNode node) {
+  private static Demand allocation(JsonNode node) {
     requireOnly(node, "an allocation", List.of("pool", "amounts", "kind"));
     Key pool = Key.of(bytes(node.path("pool"), "the pool"));
     AllocationKind kind = node.has("kind") ? kind(node.get("kind")) : AllocationKind.ORDINARY;
@@ -251,7 +249,7 @@ public final class RowLines {
   }
 
   /** The store computes the use from the rows. The stated use only bounds an overcommitment. */
-  private static Value pool(JsonNode pool) {
+  private static Stored pool(JsonNode pool) {
     requireOnly(
         pool,
         "a pool",
@@ -276,13 +274,13 @@ public final class RowLines {
     }
     boolean isClosed = flag(pool, "a pool", "closed");
     if (!flag(pool, "a pool", "exclusive")) {
-      return StoredValues.pool(capacity, Amounts.of(use), reserved, allocations, isClosed);
+      return Stored.ofPool(PoolText.write(capacity, Amounts.of(use), reserved, allocations, isClosed));
     }
     if (!capacity.equals(Amounts.NONE) || !used.equals(Amounts.NONE)) {
       throw new IllegalArgumentException(
           "a pool with 'exclusive' is a name, so its 'capacity' and 'used' must be {}");
     }
-    return StoredValues.name();
+    return Stored.ofPool(PoolText.NAME);
   }
 
   private static boolean flag(JsonNode parent, String what, String field) {

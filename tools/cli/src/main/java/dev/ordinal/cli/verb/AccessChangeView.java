@@ -1,10 +1,7 @@
 package dev.ordinal.cli.verb;
 
-import dev.ordinal.client.AccessChange;
-import dev.ordinal.client.AccessEntries;
-import dev.ordinal.client.AccessEntry;
-import dev.ordinal.client.AccessRule;
-import dev.ordinal.client.AllocateGrant;
+import dev.ordinal.client.admin.AccessChange;
+import dev.ordinal.client.admin.AccessRule;
 import dev.ordinal.common.Printable;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +18,7 @@ record AccessChangeView(
     List<String> notFound,
     List<String> skippedKeys) {
 
-  static AccessChangeView of(AccessEntries.Change change) {
+  static AccessChangeView of(AccessChange change) {
     return new AccessChangeView(
         change.order().value(),
         change.unchanged(),
@@ -30,16 +27,16 @@ record AccessChangeView(
         change.skippedKeys());
   }
 
-  private static String words(AccessEntry rule) {
+  private static String words(AccessRule rule) {
     return switch (rule) {
       case AccessRule.Enforced() -> "access control is on";
       case AccessRule.Grant grant -> words(AccessView.Grant.of(grant));
-      case AllocateGrant grant -> words(AccessView.Grant.of(grant));
+      
       case AccessRule.Member(String role, String identity) -> identity + " has role " + role;
       case AccessRule.TokenKey(String name, _) -> "token key " + name;
       case AccessRule.IssuerKey(String issuer, String name, _, _) ->
           (name.isEmpty() ? "a token key" : "token key " + name) + " of " + issuer;
-      default -> throw new IllegalStateException("unknown kind of rule: " + rule);
+      
     };
   }
 

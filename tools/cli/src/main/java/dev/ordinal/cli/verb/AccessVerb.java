@@ -2,12 +2,11 @@ package dev.ordinal.cli.verb;
 
 import dev.ordinal.cli.ExitCode;
 import dev.ordinal.cli.extension.RightOptions;
-import dev.ordinal.client.AccessControl;
-import dev.ordinal.client.AccessEntries;
-import dev.ordinal.client.AccessEntry;
-import dev.ordinal.client.AccessRule;
-import dev.ordinal.client.AllocateGrant;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.admin.AccessChange;
+import dev.ordinal.client.admin.AccessControl;
+import dev.ordinal.client.admin.AccessRule;
+import dev.ordinal.client.admin.AccessRules;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +35,7 @@ public final class AccessVerb {
       description = "Shows all rules. A non-administrator sees only the rules about itself.")
   int list(@Mixin Store store) {
     return store.run((client, out) -> {
-      AccessEntries.Listing rules = client.access().entries().list();
+      AccessRules rules = client.admin().access().rules();
       AccessView view = AccessView.of(rules.identity(), rules.rules());
       out.print(view, view::text);
       return ExitCode.OK;
@@ -52,7 +51,7 @@ public final class AccessVerb {
               description = "The identity to show. Default: yours.")
           @Nullable String identity) {
     return store.run((client, out) -> {
-      AccessEntries.Listing all = client.access().entries().list();
+      AccessRules all = client.admin().access().rules();
       String who = identity == null ? all.identity() : identity;
       AccessView view = AccessView.of(who, all.rules()).about(who);
       out.print(view, view::text);
@@ -61,12 +60,12 @@ public final class AccessVerb {
   }
 
   private static int change(Store store, List<AccessRule> add, List<AccessRule> remove) {
-    return change(store, access -> access.entries().apply(add, remove, false));
+    return change(store, access -> access.change(add, remove));
   }
 
-  private static int change(Store store, Function<AccessControl, AccessEntries.Change> change) {
+  private static int change(Store store, Function<AccessControl, AccessChange> change) {
     return store.run((client, out) -> {
-      AccessChangeView view = AccessChangeView.of(change.apply(client.access()));
+      AccessChangeView view = AccessChangeView.of(change.apply(client.admin().access()));
       out.print(view, view::text);
       return ExitCode.OK;
     });
@@ -79,11 +78,11 @@ public final class AccessVerb {
         description = "Succeed even if a rule to remove never existed.")
     private boolean ignoresMissing;
 
-    private int remove(Store store, List<? extends AccessEntry> rules, boolean force) {
+    private int remove(Store store, List<? extends AccessRule> rules, boolean force) {
       if (!ignoresMissing) {
-        return change(store, access -> access.entries().revoke(rules, force));
+        return change(store, access -> access.revoke(rules, force));
       }
-      return change(store, access -> access.entries().apply(List.of(), rules, force));
+      return change(store, access -> force ? access.force(List.of(), rules) : access.change(List.of(), rules));
     }
   }
 
@@ -128,10 +127,10 @@ public final class AccessVerb {
     @Mixin private RightOptions clusters = RightOptions.load();
 
     /** The rules that were named; {@code identities} have the role. */
-    private List<AccessEntry> rules(@Nullable List<String> identities) {
-      List<AccessEntry> rules = new ArrayList<>(clusters.grantsTo(role));
+    private List<AccessRule> rules(@Nullable List<String> identities) {
+      List<AccessRule> rules = new ArrayList<>(clusters.grantsTo(role));
       read.forEach(prefix -> rules.add(grant(AccessRule.Right.READ, prefix)));
-      allocate.forEach(prefix -> rules.add(new AllocateGrant(role, keyOf(prefix))));
+      allocate.forEach(prefix -> rules.add(grant(AccessRule.Right.ALLOCATE, prefix)));
       write.forEach(prefix -> rules.add(grant(AccessRule.Right.WRITE, prefix)));
       subscribe.forEach(prefix -> rules.add(grant(AccessRule.Right.SUBSCRIBE, prefix)));
       admin.forEach(prefix -> rules.add(grant(AccessRule.Right.ADMIN, prefix)));
@@ -179,17 +178,13 @@ public final class AccessVerb {
                   "Identities of certificates, tokens or access keys; '*' is everybody."
                       + " Put one with a comma in double quotes.")
           @Nullable List<String> to) {
-    List<AccessEntry> rules = role.rules(to);
+    List<AccessRule> rules = role.rules(to);
     return change(
         role,
         access -> {
           role.clusters.check(
-              access,
-              rules.stream()
-                  .filter(AccessRule.class::isInstance)
-                  .map(AccessRule.class::cast)
-                  .toList());
-          AccessEntries.Change done = access.entries().apply(rules, List.of(), false);
+              access, rules);
+          AccessChange done = access.change(rules, List.of());
           role.clusters.warnings(access, role.role).forEach(role::say);
           return done;
         });

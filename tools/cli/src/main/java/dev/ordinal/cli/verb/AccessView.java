@@ -1,16 +1,13 @@
 package dev.ordinal.cli.verb;
 
 import dev.ordinal.cli.print.Shown;
-import dev.ordinal.client.AccessEntry;
-import dev.ordinal.client.AccessRule;
-import dev.ordinal.client.AllocateGrant;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.admin.AccessRule;
 import dev.ordinal.common.Printable;
 import dev.ordinal.terminal.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Access rules for display.
@@ -29,16 +26,8 @@ record AccessView(
 
   record Grant(String role, String right, Shown.Bytes prefix) {
     static Grant of(AccessRule.Grant grant) {
-      return of(grant.role(), grant.right().name().toLowerCase(Locale.ROOT), grant.prefix());
-    }
-
-    static Grant of(AllocateGrant grant) {
-      return of(grant.role(), "allocate", grant.prefix());
-    }
-
-    private static Grant of(String role, String right, @Nullable Key prefix) {
-      return new Grant(
-          role, right, Shown.Bytes.of(prefix == null ? new byte[0] : prefix.toBytes()));
+      Key prefix = grant.prefix();
+      return new Grant(grant.role(), grant.right().name().toLowerCase(Locale.ROOT), Shown.Bytes.of(prefix == null ? new byte[0] : prefix.toBytes()));
     }
 
     String keys() {
@@ -50,12 +39,12 @@ record AccessView(
 
   record IssuerKey(String issuer, String name, String audience) {}
 
-  static AccessView of(String identity, List<AccessEntry> rules) {
+  static AccessView of(String identity, List<AccessRule> rules) {
     List<Grant> grants = new ArrayList<>();
     List<Member> members = new ArrayList<>();
     List<String> tokenKeys = new ArrayList<>();
     List<IssuerKey> issuerKeys = new ArrayList<>();
-    for (AccessEntry rule : rules) {
+    for (AccessRule rule : rules) {
       switch (rule) {
         case AccessRule.Enforced() -> {}
         case AccessRule.Grant grant -> grants.add(Grant.of(grant));
@@ -63,8 +52,7 @@ record AccessView(
         case AccessRule.TokenKey(String name, _) -> tokenKeys.add(name);
         case AccessRule.IssuerKey(String issuer, String name, _, String audience) ->
             issuerKeys.add(new IssuerKey(issuer, name, audience));
-        case AllocateGrant grant -> grants.add(Grant.of(grant));
-        default -> throw new IllegalStateException("unknown kind of rule: " + rule);
+        
       }
     }
     boolean enforced = rules.contains(new AccessRule.Enforced());

@@ -1,6 +1,6 @@
 package dev.ordinal.cli.verb;
 
-import dev.ordinal.client.BackupStatus;
+import dev.ordinal.client.admin.BackupStatus;
 import dev.ordinal.terminal.MomentArgument;
 import java.time.Duration;
 import java.time.Instant;

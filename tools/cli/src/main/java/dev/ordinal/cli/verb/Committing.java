@@ -8,16 +8,12 @@ import dev.ordinal.client.GroupOutcome;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Outcome;
-import dev.ordinal.client.PoolDiagnosis;
+import dev.ordinal.client.PoolRefusal;
 import dev.ordinal.client.Refusal;
 import dev.ordinal.client.RefusalReason;
-import dev.ordinal.client.UnmetDemand;
 import dev.ordinal.common.Printable;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
-import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -50,42 +46,6 @@ final class Committing {
   @JsonInclude(JsonInclude.Include.NON_NULL)
   private record ShownGroup(@Nullable Integer alternative, @Nullable ShownRefusal refusal) {}
 
-  /** See {@code Refusal} in the wire contract. */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  private record ShownRefusal(
-      String kind,
-      String what,
-      long order,
-      long session,
-      long shortfall,
-      long present,
-      @Nullable String dimension,
-      @Nullable ShownDemand unmet,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Bytes> holders) {}
-
-  /** See {@link UnmetDemand}. */
-  private record ShownDemand(
-      Bytes row,
-      int demand,
-      int alternative,
-      int exhausted,
-      int closed,
-      int missing,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) int tooSmall,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) int reserved) {
-    static ShownDemand of(UnmetDemand unmet, PoolDiagnosis why) {
-      return new ShownDemand(
-          bytes(unmet.row()),
-          unmet.demand(),
-          unmet.alternative(),
-          unmet.exhausted(),
-          unmet.closed(),
-          unmet.missing(),
-          why.tooSmallCandidates(),
-          why.reservedCandidates());
-    }
-  }
-
   static ExitCode print(Outcome outcome, Printer out) {
     out.print(shown(outcome), () -> Printable.line(text(outcome)));
     return exitCode(outcome);
@@ -109,18 +69,18 @@ final class Committing {
           new Shown(
               "committed",
               done.order().value(),
-              groups(done, done.groups()),
+              groups(done.groups()),
               null,
               placements(done));
       case Outcome.Refused(var groups, var current) ->
-          new Shown("refused", current.value(), groups(outcome, groups), null);
+          new Shown("refused", current.value(), groups(groups), null);
       case Outcome.TooOld(_, var current) ->
           new Shown("too-old", current.value(), null, text(outcome));
       case Outcome.OutOfRange(var current, _) ->
           new Shown("out-of-range", current.value(), null, text(outcome));
       case Outcome.Invalid(var reason) -> new Shown("invalid", null, null, reason);
-      case Outcome.NotAccepted(var reason) -> new Shown("not-accepted", null, null, reason);
-      case Outcome.Unknown(_, _, var reason) -> new Shown("unknown", null, null, reason);
+      case Outcome.NotAccepted(_, var reason) -> new Shown("not-accepted", null, null, reason);
+      case Outcome.Unknown(_, var reason) -> new Shown("unknown", null, null, reason);
     };
   }
 
@@ -138,42 +98,22 @@ final class Committing {
     return Bytes.of(key.toBytes());
   }
 
-  private static List<ShownGroup> groups(Outcome outcome, List<GroupOutcome> groups) {
-    return IntStream.range(0, groups.size())
-        .mapToObj(i ->
-            switch (groups.get(i)) {
+  private static List<ShownGroup> groups(List<GroupOutcome> groups) {
+    return groups.stream()
+        .map(group ->
+            switch (group) {
               case GroupOutcome.Accepted(int alternative) -> new ShownGroup(alternative, null);
               case GroupOutcome.NotJudged() -> new ShownGroup(null, null);
-              case GroupOutcome.Refused(Refusal why) ->
-                  new ShownGroup(null, refusal(why, outcome.poolDiagnosis(i)));
+              case Refusal why -> new ShownGroup(null, ShownRefusal.of(why.reason()));
             })
         .toList();
-  }
-
-  private static ShownRefusal refusal(Refusal why, Optional<PoolDiagnosis> ofPool) {
-    return new ShownRefusal(
-        ofPool.map(Committing::kind).orElseGet(() -> name(why.kind())),
-        what(why),
-        why.order().value(),
-        why.session(),
-        why.shortfall(),
-        why.present(),
-        ofPool.map(pool -> pool.refusal().dimension()).filter(name -> !name.isEmpty()).orElse(null),
-        ofPool
-            .flatMap(pool -> pool.unmetDemand().map(unmet -> ShownDemand.of(unmet, pool)))
-            .orElse(null),
-        ofPool.stream().flatMap(pool -> pool.holders().stream()).map(Committing::bytes).toList());
-  }
-
-  private static String kind(PoolDiagnosis pool) {
-    return pool.isPoolTooLarge() ? "pool-too-large" : "pool-" + name(pool.refusal().problem());
   }
 
   static String text(Outcome outcome) {
     return switch (outcome) {
       case Outcome.Committed done ->
           "committed at order ID " + done.order() + picks(done) + chosenPools(done);
-      case Outcome.Refused refused -> reasons(refused);
+      case Outcome.Refused refused -> refused.refusals().stream().map(Committing::explain).collect(Collectors.joining("; ", "refused: ", ""));
       case Outcome.TooOld(var horizon, var current) ->
           "refused: it read before order ID %s, the oldest that can be validated (now at %s)"
               .formatted(horizon, current);
@@ -181,21 +121,11 @@ final class Committing {
           "refused: it read beyond order ID %s, or in another history than %s"
               .formatted(current, history);
       case Outcome.Invalid(var reason) -> "invalid: " + reason;
-      case Outcome.NotAccepted(var reason) -> "not accepted, nothing changed: " + reason;
-      case Outcome.Unknown(long session, long sequence, var reason) ->
-          "unknown, it may have taken effect: %s (session %d, sequence %d)"
-              .formatted(reason, session, sequence);
+      case Outcome.NotAccepted(_, var reason) -> "not accepted, nothing changed: " + reason;
+      case Outcome.Unknown(var transaction, var reason) ->
+          "unknown, it may have taken effect: " + reason
+              + transaction.map(id -> " (session %d, sequence %d)".formatted(id.session(), id.sequence())).orElse("");
     };
-  }
-
-  private static String reasons(Outcome.Refused refused) {
-    StringJoiner text = new StringJoiner("; ", "refused: ", "");
-    for (int i = 0; i < refused.groups().size(); i++) {
-      if (refused.groups().get(i) instanceof GroupOutcome.Refused(Refusal why)) {
-        text.add(explain(why, refused.poolDiagnosis(i)));
-      }
-    }
-    return text.toString();
   }
 
   private static String chosenPools(Outcome.Committed committed) {
@@ -223,24 +153,18 @@ final class Committing {
   private static String pick(Outcome.Committed committed, int group) {
     return switch (committed.groups().get(group)) {
       case GroupOutcome.Accepted(int alternative) -> "alternative " + alternative;
-      case GroupOutcome.Refused(Refusal why) ->
-          "refused (" + explain(why, committed.poolDiagnosis(group)) + ")";
+      case Refusal why ->
+          "refused (" + explain(why) + ")";
       case GroupOutcome.NotJudged() -> "not validated";
     };
-  }
-
-  private static String explain(Refusal why, Optional<PoolDiagnosis> ofPool) {
-    return ofPool.map(PoolDiagnosis::toString).orElseGet(() -> explain(why));
   }
 
   /** The reason for a refusal, as text. */
   static String explain(Refusal why) {
     String by =
-        why.order().value() == 0
-            ? ""
-            : " at order ID "
-                + why.order()
-                + (why.session() == 0 ? "" : " by session " + why.session());
+        why.reason() instanceof RefusalReason.Conflict conflict && conflict.order().value() != 0
+            ? " at order ID " + conflict.order() + (conflict.session() == 0 ? "" : " by session " + conflict.session())
+            : "";
     return switch (why.reason()) {
       case RefusalReason.Written(Key key, _, _) -> key + " was written" + by;
       case RefusalReason.Deleted(Key key, _, _) -> key + " was deleted" + by;
@@ -264,19 +188,7 @@ final class Committing {
       case RefusalReason.LeaseFull() ->
           "the lease, or all leases and keys with a time to live together, can take no more"
               + " keys or claims; delete some, or wait until they expire";
-      case RefusalReason.Unrecognized() ->
-          "the store refused " + what(why) + " for a reason this program does not know";
+      case PoolRefusal _, RefusalReason.Unrecognized _ -> why.explanation();
     };
-  }
-
-  private static String name(Enum<?> kind) {
-    return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
-  }
-
-  private static String what(Refusal why) {
-    if (why.range() != null) {
-      return why.range().toString();
-    }
-    return why.key() == null ? "the journal" : why.key().toString();
   }
 }

@@ -37,7 +37,7 @@ final class DifferenceLines implements Consumer<KeyDifference> {
       if (side == null) {
         return null;
       }
-      Shown.Entry row = Shown.Entry.of(key, side.content(), 0);
+      Shown.Entry row = Shown.Entry.of(key, side.stored(), 0);
       return new Side(
           row.value(),
           row.counter(),
@@ -70,7 +70,7 @@ final class DifferenceLines implements Consumer<KeyDifference> {
   }
 
   private static String text(KeyContent side) {
-    String content = Shown.text(side.content());
+    String content = Shown.text(side.stored());
     if (side.isPermanent()) {
       return content;
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.ordinal.cli.ExitCode;
 import dev.ordinal.cli.print.Printer;
 import dev.ordinal.cli.print.Shown;
+import dev.ordinal.cli.print.Stored;
 import dev.ordinal.cli.undo.ExpiringKeys;
 import dev.ordinal.cli.undo.GuardedWriter;
 import dev.ordinal.cli.undo.HistoryHold;
@@ -15,14 +16,12 @@ import dev.ordinal.cli.undo.PastRows;
 import dev.ordinal.cli.undo.RowBatches;
 import dev.ordinal.cli.undo.RowComparison;
 import dev.ordinal.cli.undo.RowProgress;
-import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
-import dev.ordinal.client.LeaseTrace;
-import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Row;
+import dev.ordinal.client.admin.LeaseTrace;
 import dev.ordinal.terminal.MomentArgument;
 import java.util.List;
 import java.util.function.Function;
@@ -74,18 +73,17 @@ public final class ExportVerb extends StoreVerb {
       locks.ifAllowed(
           "elections are exported like other keys: finding them needs 'read' on ordinal/campaign/",
           () -> locks.addElections(rows));
-      RowBatches<LeasedRow> batches = new RowBatches<>(batch -> print(batch, rows, out, exported));
+      RowBatches<Row> batches = new RowBatches<>(batch -> print(batch, rows, out, exported));
       rows.scan(
           prefix,
-          leased -> {
-            Row row = leased.row();
+          row -> {
             if (GuardedWriter.isInternal(row.key())) {
               return;
             }
             if (locks.contains(row)) {
               leftOut.add(row.key());
             } else {
-              batches.add(leased, row.key(), KeyContent.of(leased));
+              batches.add(row, row.key(), KeyContent.of(row));
             }
           });
       batches.flush();
@@ -101,17 +99,17 @@ public final class ExportVerb extends StoreVerb {
     return untraced.count() == 0 ? ExitCode.OK : ExitCode.REFUSED;
   }
 
-  private void print(List<LeasedRow> batch, PastRows rows, Printer out, RowProgress exported) {
+  private void print(List<Row> batch, PastRows rows, Printer out, RowProgress exported) {
     Function<Key, LeaseTrace> traces =
         rows.traces(
             batch.stream()
                 .filter(each -> KeyContent.needsTrace(KeyContent.of(each)))
-                .map(each -> each.row().key())
+                .map(each -> each.key())
                 .toList());
-    for (LeasedRow each : batch) {
-      LeaseTrace trace = traces.apply(each.row().key());
-      if (each.row().content() instanceof Counter && trace.claimed().isEmpty()) {
-        untraced.add(each.row().key());
+    for (Row each : batch) {
+      LeaseTrace trace = traces.apply(each.key());
+      if (each.content() instanceof Counter && trace.claimed().isEmpty()) {
+        untraced.add(each.key());
       } else {
         out.writeLine(Printer.json(line(each, trace)));
         exported.run();
@@ -119,24 +117,23 @@ public final class ExportVerb extends StoreVerb {
     }
   }
 
-  private Line line(LeasedRow leased, LeaseTrace trace) {
-    Row row = leased.row();
+  private Line line(Row row, LeaseTrace trace) {
     KeyRange range = RowComparison.under(prefix);
     if (!row.demands().stream()
         .allMatch(each -> each.isExclusive() || range.contains(each.pools().getFirst()))) {
       dependent.add(row.key());
     }
-    boolean expires = leased.lease() != LeasedRow.NO_LEASE;
+    boolean expires = row.lease().isPresent() || row.hasTimeToLive();
     if (expires && trace.remainingMillis().isEmpty()) {
       withoutTime.add(row.key());
     }
-    Content content = row.content();
-    if (content instanceof Counter counter && trace.claimed().orElse(0) != 0) {
+    Stored stored = Stored.of(row);
+    if (row.content() instanceof Counter counter && trace.claimed().orElse(0) != 0) {
       withoutClaims.add(row.key());
-      content = LiveRows.unclaimed(counter, trace.claimed().getAsLong());
+      stored = Stored.of(LiveRows.unclaimed(counter, trace.claimed().getAsLong()));
     }
     return new Line(
-        Shown.Entry.of(row.key(), content, row.modifiedAt().value()),
+        Shown.Entry.of(row.key(), stored, row.modifiedAt().value()),
         expires || trace.remainingMillis().isPresent(),
         trace.remainingMillis().orElse(0));
   }

@@ -15,7 +15,6 @@ import dev.ordinal.cli.undo.SparedRows;
 import dev.ordinal.cli.undo.TimesToLive;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.client.Value;
 import dev.ordinal.common.Printable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -149,7 +148,7 @@ public final class ImportVerb extends StoreVerb {
       limits = PoolLimits.of(client);
     }
     limits.check(line);
-    if (line.content() instanceof Value value && value.pool().isPresent()) {
+    if (line.stored().pool() != null) {
       poolsOfFile.add(line.key());
     }
   }

@@ -6,9 +6,9 @@ import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.RetainedRange;
-import dev.ordinal.client.RetentionPolicy;
-import dev.ordinal.client.RetentionStatus;
 import dev.ordinal.client.Snapshot;
+import dev.ordinal.client.admin.RetentionPolicy;
+import dev.ordinal.client.admin.RetentionStatus;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.Extent;
 import dev.ordinal.terminal.Grammar;
@@ -114,7 +114,7 @@ public final class JournalVerb extends StoreVerb {
           @Nullable Long wanted) {
     return store.run((client, out) -> {
       if (wanted != null) {
-        RetainedRange kept = client.retention().moveFloor(OrderId.of(wanted)).range();
+        RetainedRange kept = client.admin().retention().moveFloor(OrderId.of(wanted)).range();
         if (kept.floor().value() < (wanted == LastOrder.VALUE ? kept.current().value() : wanted)) {
           store.say(
               "the floor is %s: a hold or the last order ID keeps it".formatted(kept.floor()));
@@ -191,13 +191,13 @@ public final class JournalVerb extends StoreVerb {
           @Nullable Long seconds) {
     return store.run((client, out) -> {
       if (orders != null || mebibytes != null || seconds != null) {
-        RetentionPolicy present = client.retention().status().policy();
+        RetentionPolicy present = client.admin().retention().status().policy();
         RetentionPolicy changed =
             new RetentionPolicy(
                 orders == null ? present.ordersMax() : orders,
                 mebibytes == null ? present.bytesMax() : mebibytes * MIB,
                 seconds == null ? present.ageMax() : Duration.ofSeconds(seconds));
-        var _ = client.retention().setPolicy(changed);
+        var _ = client.admin().retention().setPolicy(changed);
       }
       return RetentionView.show(client, out);
     });
@@ -230,7 +230,7 @@ public final class JournalVerb extends StoreVerb {
           long leaseSeconds) {
     return store.run((client, out) -> {
       OrderId held = order == null ? client.snapshot().order() : OrderId.of(order);
-      var _ = client.retention().hold(name, held, Duration.ofSeconds(leaseSeconds));
+      var _ = client.admin().retention().hold(name, held, Duration.ofSeconds(leaseSeconds));
       return RetentionView.show(client, out);
     });
   }
@@ -245,8 +245,8 @@ public final class JournalVerb extends StoreVerb {
     return store.run((client, out) -> {
       OrderId _ = client.snapshot().order(); // The replica that is asked next has then caught up.
       List<String> held =
-          client.retention().status().holds().stream().map(RetentionStatus.Hold::name).toList();
-      var _ = client.retention().release(name);
+          client.admin().retention().status().holds().stream().map(RetentionStatus.Hold::name).toList();
+      var _ = client.admin().retention().release(name);
       if (!held.contains(name)) {
         Optional<String> meant = HoldNames.meant(name, held);
         store.say(

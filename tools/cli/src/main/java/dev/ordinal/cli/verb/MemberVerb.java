@@ -1,9 +1,9 @@
 package dev.ordinal.cli.verb;
 
 import dev.ordinal.cli.ExitCode;
-import dev.ordinal.client.MemberChange;
-import dev.ordinal.client.MemberList;
-import dev.ordinal.client.MemberVerdict;
+import dev.ordinal.client.admin.MemberChange;
+import dev.ordinal.client.admin.MemberList;
+import dev.ordinal.client.admin.MemberVerdict;
 import dev.ordinal.common.Printable;
 import dev.ordinal.terminal.Table;
 import dev.ordinal.terminal.Within;
@@ -32,7 +32,7 @@ public final class MemberVerb {
       description = "Shows the members, their progress, and the nodes that wait to be added.")
   int list(@Mixin Store store) {
     return store.run((client, out) -> {
-      MemberList list = client.membership().list();
+      MemberList list = client.admin().membership().list();
       out.print(list, () -> text(list));
       return list.byLeader() ? ExitCode.OK : ExitCode.UNAVAILABLE;
     });
@@ -110,7 +110,7 @@ public final class MemberVerb {
     int ask(MemberChange change) {
       return run((client, out) -> {
         MemberVerdict verdict =
-            dryRun ? client.membership().tryOut(change) : client.membership().change(change);
+            dryRun ? client.admin().membership().tryOut(change) : client.admin().membership().change(change);
         out.print(verdict, () -> text(verdict));
         return ExitCode.OK;
       });
@@ -222,7 +222,7 @@ public final class MemberVerb {
       @Mixin Store store,
       @Within(min = 1) @Parameters(paramLabel = "NODE", description = "The new leader.") int node) {
     return store.run((client, out) -> {
-      client.membership().transferLeadership(node);
+      client.admin().membership().transferLeadership(node);
       out.print(node, () -> "node %d leads".formatted(node));
       return ExitCode.OK;
     });

@@ -6,7 +6,7 @@ import dev.ordinal.cli.print.AllocationKind;
 import dev.ordinal.cli.print.Printer;
 import dev.ordinal.cli.print.Shown;
 import dev.ordinal.cli.undo.RowComparison;
-import dev.ordinal.client.AllocationRequest;
+import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
@@ -117,7 +117,7 @@ public final class PoolsVerb extends StoreVerb {
     }
   }
 
-  private void printAllocation(Key row, AllocationRequest held, Table table, Printer out) {
+  private void printAllocation(Key row, Demand held, Table table, Printer out) {
     found++;
     Key pool = held.pools().getFirst();
     String kind = AllocationKind.of(held).field();

@@ -6,7 +6,7 @@ import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.PoolRefusal;
-import dev.ordinal.client.Refusal;
+import dev.ordinal.client.RefusalReason;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Transaction;
 import java.util.List;
@@ -140,6 +140,6 @@ record PrefixDeletion(OrdinalClient client, SparedRows spared, Consumer<String> 
   private static boolean isTooLarge(Outcome outcome) {
     return outcome instanceof Outcome.Refused refused
         && refused.refusals().stream()
-            .anyMatch(refusal -> refusal.kind() == Refusal.Kind.RANGE_TOO_LARGE);
+            .anyMatch(refusal -> refusal.reason() instanceof RefusalReason.RangeTooLarge);
   }
 }

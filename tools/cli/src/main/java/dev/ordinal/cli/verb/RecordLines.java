@@ -2,31 +2,30 @@ package dev.ordinal.cli.verb;
 
 import dev.ordinal.cli.print.Printer;
 import dev.ordinal.cli.print.Shown;
+import dev.ordinal.cli.print.Stored;
 import dev.ordinal.client.Change;
-import dev.ordinal.client.Content;
 import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
-import dev.ordinal.client.RecordStamp;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Subscription;
 import dev.ordinal.common.Printable;
 import dev.ordinal.terminal.MomentArgument;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Prints records as they come, until there were enough or the subscription ends. */
-final class RecordLines implements Subscription.StampedHandler {
+final class RecordLines implements Subscription.Handler {
   private final Printer out;
   private final Consumer<String> warn;
-  private final BiFunction<JournalRecord, RecordStamp, String> text;
+  private final Function<JournalRecord, String> text;
   private final long countMax;
   private final OrderId until;
   private CountDownLatch finished = new CountDownLatch(1);
@@ -37,7 +36,7 @@ final class RecordLines implements Subscription.StampedHandler {
   RecordLines(
       Printer out,
       Consumer<String> warn,
-      BiFunction<JournalRecord, RecordStamp, String> text,
+      Function<JournalRecord, String> text,
       long countMax,
       OrderId until) {
     this.out = out;
@@ -69,14 +68,14 @@ final class RecordLines implements Subscription.StampedHandler {
   }
 
   @Override
-  public void onRecord(JournalRecord record, RecordStamp stamp) {
+  public void accept(JournalRecord record) {
     if (count == countMax || until.isBefore(record.order()) || ended != null) {
       finished.countDown();
       return;
     }
     count++;
     try {
-      out.print(Shown.of(record, stamp), () -> text.apply(record, stamp));
+      out.print(Shown.of(record), () -> text.apply(record));
     } catch (Printer.OutputLost failure) {
       ended = failure;
     }
@@ -116,21 +115,21 @@ final class RecordLines implements Subscription.StampedHandler {
   /** One line a change. */
   static String changes(JournalRecord record) {
     return record.changes().stream()
-        .map(change -> line(record.order(), change.key(), change.content()))
+        .map(change -> line(record.order(), change.key(), Stored.after(change)))
         .collect(Collectors.joining(System.lineSeparator()));
   }
 
   /** The row as the change that made it. */
   static String line(Row row) {
-    return line(row.modifiedAt(), row.key(), row.content());
+    return line(row.modifiedAt(), row.key(), Stored.of(row));
   }
 
-  private static String line(OrderId order, Key key, @Nullable Content content) {
-    return "%,10d  %s = %s".formatted(order.value(), Shown.text(key), Shown.text(content));
+  private static String line(OrderId order, Key key, @Nullable Stored stored) {
+    return "%,10d  %s = %s".formatted(order.value(), Shown.text(key), Shown.text(stored));
   }
 
   /** The whole record, with who wrote it and which order ID each key had before. */
-  static String description(JournalRecord record, RecordStamp stamp) {
+  static String description(JournalRecord record) {
     JournalRecord.Author author = record.author();
     StringBuilder lines =
         new StringBuilder(
@@ -141,9 +140,8 @@ final class RecordLines implements Subscription.StampedHandler {
                     author.session(),
                     author.sequence(),
                     Shown.hex(record.digest()).substring(0, 12)));
-    stamp.time().ifPresent(time -> lines.append("  ").append(MomentArgument.text(time)));
-    stamp
-        .caller()
+    record.time().ifPresent(time -> lines.append("  ").append(MomentArgument.text(time)));
+    record.caller()
         .ifPresent(
             caller -> lines.append("  by ").append(Printable.of(caller).replace("=", "\\x3d")));
     record
@@ -161,7 +159,7 @@ final class RecordLines implements Subscription.StampedHandler {
               "    %s = %s  (before: %s)"
                   .formatted(
                       Shown.text(change.key()),
-                      Shown.text(change.content()),
+                      Shown.text(Stored.after(change)),
                       change.priorOrder().equals(OrderId.NONE)
                           ? "nothing"
                           : "order ID " + change.priorOrder()));

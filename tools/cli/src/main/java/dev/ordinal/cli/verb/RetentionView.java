@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordinal.cli.ExitCode;
 import dev.ordinal.cli.print.Printer;
 import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.client.RetentionPolicy;
-import dev.ordinal.client.RetentionStatus;
+import dev.ordinal.client.admin.RetentionPolicy;
+import dev.ordinal.client.admin.RetentionStatus;
 import dev.ordinal.common.Printable;
 import dev.ordinal.terminal.Table;
 import java.time.Duration;
@@ -54,7 +54,7 @@ final class RetentionView {
 
   static ExitCode show(OrdinalClient client, Printer out) {
     List<Reply<RetentionStatus>> replies =
-        Reply.ofAll(client, client.retention()::status, _ -> false, Duration.ZERO);
+        Reply.ofAll(client, client.admin().retention()::status, _ -> false, Duration.ZERO);
     out.print(replies.stream().map(reply -> reply.as(Retained::of)).toList(), () -> text(replies));
     return replies.stream().anyMatch(reply -> reply.answer() != null)
         ? ExitCode.OK

@@ -5,9 +5,8 @@ import dev.ordinal.cli.ExitCode;
 import dev.ordinal.cli.print.Printer;
 import dev.ordinal.cli.print.Shown;
 import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.client.ReplicaHealth;
-import dev.ordinal.client.ReplicaStatus;
-import dev.ordinal.client.StoreSpace;
+import dev.ordinal.client.admin.ReplicaStatus;
+import dev.ordinal.client.admin.StoreSpace;
 import dev.ordinal.terminal.Screen;
 import dev.ordinal.terminal.Table;
 import java.time.Duration;
@@ -50,9 +49,9 @@ public final class StatusVerb extends StoreVerb {
   private boolean verbose;
 
   /** {@code health} is null for a replica of version 0.2 or older. */
-  private record Answer(ReplicaStatus status, @Nullable ReplicaHealth health) {
+  private record Answer(ReplicaStatus status, @Nullable ReplicaStatus health) {
     static Answer of(OrdinalClient client, String address) {
-      return new Answer(client.status(address), client.health(address).orElse(null));
+      return new Answer(client.admin().status(address), client.health(address).orElse(null));
     }
   }
 
@@ -73,7 +72,7 @@ public final class StatusVerb extends StoreVerb {
       @Nullable BackupView lastBackup) {
     static Standing of(Answer answer) {
       ReplicaStatus status = answer.status();
-      ReplicaHealth health = answer.health();
+      ReplicaStatus health = answer.health();
       return new Standing(
           status.node(),
           roleName(status),
@@ -122,11 +121,11 @@ public final class StatusVerb extends StoreVerb {
     return status.role().name().toLowerCase(Locale.ROOT);
   }
 
-  private static Optional<BackupView> backupOf(ReplicaHealth health) {
+  private static Optional<BackupView> backupOf(ReplicaStatus health) {
     return health.lastBackup().map(backup -> BackupView.of(backup, Instant.now()));
   }
 
-  private void addHealth(ReplicaHealth health, List<String> lines) {
+  private void addHealth(ReplicaStatus health, List<String> lines) {
     if (verbose || health.space().level() != StoreSpace.Level.OK) {
       lines.add(SpaceView.text(health.space()));
     }
@@ -159,7 +158,7 @@ public final class StatusVerb extends StoreVerb {
         continue;
       }
       ReplicaStatus status = answer.status();
-      ReplicaHealth health = answer.health();
+      ReplicaStatus health = answer.health();
       table.row(
           status.node(),
           reply.address(),

@@ -52,7 +52,7 @@ public final class WatchVerb extends StoreVerb {
         new RecordLines(
             out,
             store::say,
-            (record, _) -> RecordLines.changes(record),
+            RecordLines::changes,
             countMax,
             RecordLines.FOR_EVER);
     boolean first = true;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.cli.WrongTypes;
+import dev.ordinal.cli.print.Stored;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Value;
@@ -40,10 +41,10 @@ class RowLinesTest {
           .containsExactly(
               new RowLines.Line(
                   Key.of("\u010a\u0a01"),
-                  Value.of(new byte[] {-1, 0}),
+                  Stored.of(Value.of(new byte[] {-1, 0})),
                   false,
                   OptionalLong.empty()),
-              new RowLines.Line(Key.of("c"), new Counter(1, 0, 2), false, OptionalLong.empty()));
+              new RowLines.Line(Key.of("c"), Stored.of(new Counter(1, 0, 2)), false, OptionalLong.empty()));
       assertThat(read(mark.getBytes(charset))).isEmpty();
     }
   }

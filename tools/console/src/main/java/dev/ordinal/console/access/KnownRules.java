@@ -1,15 +1,9 @@
 package dev.ordinal.console.access;
 
-import dev.ordinal.client.AccessEntries;
-import dev.ordinal.client.AccessEntry;
-import dev.ordinal.client.AccessRule;
-import dev.ordinal.client.AccessRules;
-import dev.ordinal.client.AllocateGrant;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
+import dev.ordinal.client.admin.AccessRules;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -62,23 +56,9 @@ final class KnownRules {
     }
   }
 
-  /** The console never allocates, so that right counts as the right to read that it includes. */
-  private AccessRules read() {
-    AccessEntries.Listing listing = client.access().entries().list();
-    List<AccessRule> rules = new ArrayList<>();
-    for (AccessEntry entry : listing.rules()) {
-      if (entry instanceof AccessRule rule) {
-        rules.add(rule);
-      } else if (entry instanceof AllocateGrant grant) {
-        rules.add(new AccessRule.Grant(grant.role(), AccessRule.Right.READ, grant.prefix()));
-      }
-    }
-    return new AccessRules(listing.identity(), rules);
-  }
-
   private void ask() {
     try {
-      known = new Known(read(), System.nanoTime());
+      known = new Known(client.admin().access().rules(), System.nanoTime());
       failure = null;
     } catch (OrdinalException e) {
       failure = e;

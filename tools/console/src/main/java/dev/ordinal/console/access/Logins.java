@@ -1,8 +1,8 @@
 package dev.ordinal.console.access;
 
-import dev.ordinal.client.AccessRules;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
+import dev.ordinal.client.admin.AccessRules;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;

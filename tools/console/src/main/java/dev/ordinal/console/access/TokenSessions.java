@@ -2,10 +2,10 @@ package dev.ordinal.console.access;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.ordinal.client.AccessRule;
-import dev.ordinal.client.AccessRules;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
+import dev.ordinal.client.admin.AccessRule;
+import dev.ordinal.client.admin.AccessRules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

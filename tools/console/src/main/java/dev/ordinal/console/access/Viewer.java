@@ -1,9 +1,9 @@
 package dev.ordinal.console.access;
 
-import dev.ordinal.client.AccessRule;
-import dev.ordinal.client.AccessRule.Grant;
-import dev.ordinal.client.AccessRule.Right;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.admin.AccessRule;
+import dev.ordinal.client.admin.AccessRule.Grant;
+import dev.ordinal.client.admin.AccessRule.Right;
 import dev.ordinal.console.view.KeyNames;
 import java.util.HashSet;
 import java.util.List;
@@ -101,9 +101,7 @@ public record Viewer(String identity, List<Grant> grants) {
   private Stream<Optional<Key>> granted(Right right) {
     return grants.stream()
         .filter(grant ->
-            grant.right() == right
-                || grant.right() == Right.ADMIN
-                || (grant.right() == Right.WRITE && right == Right.READ))
+            grant.right().includes(right))
         .map(grant -> Optional.ofNullable(grant.prefix()));
   }
 

@@ -1,14 +1,13 @@
 package dev.ordinal.console.page;
 
-import dev.ordinal.client.AccessRule.Right;
 import dev.ordinal.client.Change;
-import dev.ordinal.client.Content;
-import dev.ordinal.client.JournalRange;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
+import dev.ordinal.client.admin.AccessRule.Right;
+import dev.ordinal.client.admin.JournalRange;
 import dev.ordinal.console.access.Denied;
 import dev.ordinal.console.access.Viewer;
 import dev.ordinal.console.source.Authors;
@@ -19,7 +18,6 @@ import dev.ordinal.console.view.KeyListing;
 import dev.ordinal.console.view.KeyNames;
 import dev.ordinal.console.view.ShownContent;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -80,8 +78,8 @@ public record DataPages(Sources sources) {
           }
         });
     List<Key> shown = differing.subList(0, Math.min(differing.size(), Comparison.ENTRIES_MAX));
-    Map<Key, Content> old = contents(before, shown);
-    Map<Key, Content> now = contents(after, shown);
+    Map<Key, Row> old = before.getAll(shown);
+ Map<Key, Row> now = after.getAll(shown);
     List<Comparison.Entry> entries =
         shown.stream()
             .filter(key -> Comparison.differ(old.get(key), now.get(key)))
@@ -100,11 +98,7 @@ public record DataPages(Sources sources) {
     }
     Set<Key> existed = new HashSet<>();
     SortedMap<Key, Boolean> keys = new TreeMap<>();
-    new JournalRange(one.isBefore(other) ? one : other, one.max(other), prefixes)
-        .forEach(
-            sources.client(),
-            Authors.TIMEOUT,
-            (record, _) -> record.changes().forEach(change -> note(change, existed, keys)));
+    sources.client().admin().read(new JournalRange(one.isBefore(other) ? one : other, one.max(other), prefixes), Authors.TIMEOUT, record -> record.changes().forEach(change -> note(change, existed, keys)));
     return keys;
   }
 
@@ -121,21 +115,12 @@ public record DataPages(Sources sources) {
     }
   }
 
-  /** The contents of those keys that exist. */
-  static Map<Key, Content> contents(Snapshot snapshot, List<Key> keys) {
-    Map<Key, Content> contents = new HashMap<>();
-    if (!keys.isEmpty()) {
-      snapshot.getAll(keys).forEach((key, row) -> contents.put(key, row.content()));
-    }
-    return contents;
-  }
-
   KeyPage key(PageRequest request) {
     Key key = request.requiredKey("key");
     request.viewer().require(Right.READ, key);
     Row row = sources.snapshot(request.at()).get(key).orElse(null);
     ShownContent content =
-        row == null ? null : ShownContent.of(key, row.content(), ShownContent.WHOLE);
+        row == null ? null : ShownContent.of(row, ShownContent.WHOLE);
     List<Version> versions = new ArrayList<>();
     while (row != null && versions.size() < VERSIONS_MAX) {
       long order = row.modifiedAt().value();
@@ -146,7 +131,7 @@ public record DataPages(Sources sources) {
             new Version(
                 order,
                 by,
-                Comparison.ofKey(key, prior == null ? null : prior.content(), row.content())));
+                Comparison.ofKey(key, prior, row)));
         row = prior;
       } catch (OrdinalException e) {
         requireOutOfRange(e);

@@ -1,15 +1,14 @@
 package dev.ordinal.console.page;
 
-import dev.ordinal.client.AccessRule.Right;
 import dev.ordinal.client.Change;
-import dev.ordinal.client.Content;
-import dev.ordinal.client.JournalRange;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
-import dev.ordinal.client.RecordStamp;
 import dev.ordinal.client.RetainedRange;
+import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
+import dev.ordinal.client.admin.AccessRule.Right;
+import dev.ordinal.client.admin.JournalRange;
 import dev.ordinal.console.access.Denied;
 import dev.ordinal.console.access.Viewer;
 import dev.ordinal.console.source.Authors;
@@ -20,7 +19,6 @@ import dev.ordinal.console.view.JournalLine;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,7 +46,7 @@ record JournalPages(Sources sources) {
   /** Subscriptions only go forward, so it reads ever longer ranges, each before the last. */
   Found search(PageRequest request) {
     List<Key> prefixes = request.viewer().partsOf(Right.SUBSCRIBE, request.key("key"));
-    RetainedRange retained = sources.client().retention().status().range();
+    RetainedRange retained = sources.client().admin().retention().status().range();
     long floor = retained.floor().value();
     long newest =
         Math.min(request.number("through").orElse(Long.MAX_VALUE), retained.current().value());
@@ -69,11 +67,10 @@ record JournalPages(Sources sources) {
     Deque<JournalLine> found = new ArrayDeque<>();
     boolean isAdministrator = request.viewer().isAdministrator();
     String label = request.text("label");
-    range.forEach(
-        sources.client(),
+    sources.client().admin().read(range,
         Authors.TIMEOUT,
-        (record, stamp) -> {
-          Authorship by = Authorship.of(record, stamp).shownTo(isAdministrator);
+        record -> {
+ Authorship by = Authorship.of(record).shownTo(isAdministrator);
           if (by.has(label)) {
             found.addFirst(JournalLine.of(record, by));
           }
@@ -87,18 +84,18 @@ record JournalPages(Sources sources) {
   TransactionPage transaction(PageRequest request) {
     List<Key> prefixes = request.viewer().partsOf(Right.SUBSCRIBE, Optional.empty());
     long order = request.requiredNumber("order");
-    Map<JournalRecord, RecordStamp> found = new HashMap<>();
-    if (order > 0 && order <= sources.client().retention().status().range().current().value()) {
-      new JournalRange(OrderId.of(order - 1), OrderId.of(order), prefixes)
-          .forEach(sources.client(), Authors.TIMEOUT, found::put);
+    List<JournalRecord> found = new ArrayList<>();
+    if (order > 0 && order <= sources.client().admin().retention().status().range().current().value()) {
+      JournalRange range = new JournalRange(OrderId.of(order - 1), OrderId.of(order), prefixes);
+ sources.client().admin().read(range, Authors.TIMEOUT, found::add);
     }
-    return found.entrySet().stream()
+    return found.stream()
         .map(each ->
             new TransactionPage(
                 order,
-                Authorship.of(each.getKey(), each.getValue())
+                Authorship.of(each)
                     .shownTo(request.viewer().isAdministrator()),
-                changes(each.getKey(), request.viewer())))
+                changes(each, request.viewer())))
         .findFirst()
         .orElseThrow(() -> Denied.missing("transaction", Long.toString(order)));
   }
@@ -109,13 +106,13 @@ record JournalPages(Sources sources) {
     List<Key> readable =
         shown.stream().map(Change::key).filter(key -> viewer.may(Right.READ, key)).toList();
     Snapshot before = sources.snapshot(OptionalLong.of(record.order().value() - 1));
-    Map<Key, Content> old = DataPages.contents(before, readable);
+    Map<Key, Row> old = before.getAll(readable);
     return new Comparison(
         record.changes().size(),
         shown.stream()
             .map(change ->
                 old.containsKey(change.key())
-                    ? Comparison.ofKey(change.key(), old.get(change.key()), change.content())
+                    ? Comparison.ofKey(change.key(), old.get(change.key()), change.row())
                     : Comparison.ofChange(change))
             .toList());
   }

@@ -1,9 +1,9 @@
 package dev.ordinal.console.page;
 
-import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.Key;
-import dev.ordinal.client.LeaseInfo;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.admin.AccessRule;
+import dev.ordinal.client.admin.LeaseInfo;
 import dev.ordinal.console.access.Denied;
 import dev.ordinal.console.view.KeyNames;
 import dev.ordinal.console.view.Paged;
@@ -37,7 +37,7 @@ record LeasePage(OrdinalClient client) {
       throw request.viewer().lacks(AccessRule.Right.ADMIN, Optional.empty());
     }
     Optional<Key> counter = request.key("counter");
-    List<Long> ids = client.leases().ids();
+    List<Long> ids = client.admin().leases().ids();
     if (counter.isPresent()) {
       return Paged.of(claiming(ids, counter), request.offset());
     }
@@ -63,7 +63,7 @@ record LeasePage(OrdinalClient client) {
         .gather(
             Gatherers.mapConcurrent(
                 READS_AT_ONCE,
-                id -> client.leases().describe(id).map(lease -> line(lease, counter))))
+                id -> client.admin().leases().describe(id).map(lease -> line(lease, counter))))
         .flatMap(Optional::stream)
         .toList();
   }

@@ -1,12 +1,12 @@
 package dev.ordinal.console.page;
 
-import dev.ordinal.client.AccessRule.Right;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Pool;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.client.Value;
+import dev.ordinal.client.admin.AccessRule.Right;
 import dev.ordinal.console.access.Denied;
 import dev.ordinal.console.source.LivePools;
 import dev.ordinal.console.source.Sources;

@@ -2,10 +2,10 @@ package dev.ordinal.console.page;
 
 import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.OrderId;
-import dev.ordinal.client.ReplicaHealth;
 import dev.ordinal.client.StoreMoment;
-import dev.ordinal.client.StoreSpace;
 import dev.ordinal.client.Timeline;
+import dev.ordinal.client.admin.ReplicaStatus;
+import dev.ordinal.client.admin.StoreSpace;
 import dev.ordinal.console.access.Viewer;
 import dev.ordinal.console.source.Sources;
 import dev.ordinal.console.view.ReplicaLine;
@@ -74,10 +74,10 @@ public record StorePages(Sources sources) {
         Stream.concat(Trouble.ofStore(sample).stream(), others.stream()).toList(),
         sample.replicas().stream().map(ReplicaLine::shown).toList(),
         sources.monitor().rates(),
-        sample.health().map(ReplicaHealth::space).orElse(null),
+        sample.health().map(ReplicaStatus::space).orElse(null),
         sample
             .health()
-            .flatMap(ReplicaHealth::lastBackup)
+            .flatMap(ReplicaStatus::lastBackup)
             .map(backup -> sample.millis() - backup.time().toEpochMilli())
             .orElse(null));
   }

@@ -2,11 +2,11 @@ package dev.ordinal.console.source;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.ordinal.client.JournalRange;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
+import dev.ordinal.client.admin.JournalRange;
 import dev.ordinal.console.view.Authorship;
 import java.time.Duration;
 import java.util.Optional;
@@ -30,11 +30,7 @@ public final class Authors {
   public Optional<Authorship> of(long order, Optional<Key> key) {
     if (order > 0 && authors.getIfPresent(order) == null) {
       try {
-        new JournalRange(OrderId.of(order - 1), OrderId.of(order), key.stream().toList())
-            .forEach(
-                client,
-                TIMEOUT,
-                (record, stamp) -> authors.put(order, Authorship.of(record, stamp)));
+        client.admin().read(new JournalRange(OrderId.of(order - 1), OrderId.of(order), key.stream().toList()), TIMEOUT, record -> authors.put(order, Authorship.of(record)));
       } catch (OrdinalException e) {
         requireFinal(e);
       }

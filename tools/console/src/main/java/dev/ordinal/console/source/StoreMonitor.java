@@ -2,7 +2,7 @@ package dev.ordinal.console.source;
 
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
-import dev.ordinal.client.ReplicaStatus;
+import dev.ordinal.client.admin.ReplicaStatus;
 import dev.ordinal.console.view.ReplicaLine;
 import dev.ordinal.console.view.StoreSample;
 import java.time.Duration;
@@ -115,7 +115,7 @@ public final class StoreMonitor {
 
   private ReplicaLine ask(int node, String address) {
     try {
-      ReplicaStatus status = client.status(address);
+      ReplicaStatus status = client.admin().status(address);
       return new ReplicaLine(
           status.node(), address, status, client.health(address).orElse(null), null);
     } catch (OrdinalException | IllegalArgumentException e) {

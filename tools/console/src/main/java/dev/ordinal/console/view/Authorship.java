@@ -1,7 +1,6 @@
 package dev.ordinal.console.view;
 
 import dev.ordinal.client.JournalRecord;
-import dev.ordinal.client.RecordStamp;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Authorship(
     @Nullable Long time, @Nullable String caller, String session, Map<String, String> labels) {
-  public static Authorship of(JournalRecord record, RecordStamp stamp) {
+  public static Authorship of(JournalRecord record) {
     Map<String, String> labels = new LinkedHashMap<>();
     record
         .labels()
@@ -27,8 +26,8 @@ public record Authorship(
                     ? Redaction.HIDDEN
                     : value));
     return new Authorship(
-        stamp.time().map(Instant::toEpochMilli).orElse(null),
-        stamp.caller().orElse(null),
+        record.time().map(Instant::toEpochMilli).orElse(null),
+        record.caller().orElse(null),
         Long.toUnsignedString(record.author().session()),
         labels);
   }

@@ -8,6 +8,7 @@ import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
+import dev.ordinal.client.Row;
 import dev.ordinal.client.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,7 @@ public record Comparison(int total, List<Entry> entries) {
   /** The most entries that a page shows. */
   public static final int ENTRIES_MAX = 200;
 
-  private static final Fact<Content> ALLOCATIONS =
+  private static final Fact<Row> ALLOCATIONS =
       new Fact<>("(allocations)", Comparison::allocations);
 
   /** What happened to a thing. */
@@ -112,20 +113,23 @@ public record Comparison(int total, List<Entry> entries) {
   }
 
   /** Compares the contents of a key; null: it does not exist. */
-  public static Entry ofKey(Key key, @Nullable Content before, @Nullable Content after) {
+  public static Entry ofKey(Key key, @Nullable Row before, @Nullable Row after) {
     List<Field> held =
         ALLOCATIONS.differs(before, after) ? List.of(ALLOCATIONS.change(before, after)) : List.of();
-    return Entry.of(KeyNames.of(key), tree(key, before), tree(key, after), held);
+    return Entry.of(KeyNames.of(key), tree(before), tree(after), held);
   }
 
   /** Whether two contents of a key differ, if only in their allocations. */
-  public static boolean differ(@Nullable Content before, @Nullable Content after) {
-    return !Objects.equals(before, after) || ALLOCATIONS.differs(before, after);
+  public static boolean differ(@Nullable Row before, @Nullable Row after) {
+    return !Objects.equals(content(before), content(after)) || ALLOCATIONS.differs(before, after);
   }
 
-  private static @Nullable String allocations(Content content) {
-    return content instanceof Value value && !value.allocations().isEmpty()
-        ? value.allocations().stream()
+  private static @Nullable Content content(@Nullable Row row) {
+ return row == null ? null : row.content();
+ }
+
+ private static @Nullable String allocations(Row row) {
+ return !row.allocations().isEmpty() ? row.allocations().stream()
             .map(each -> KeyNames.of(each.pool()) + ": " + each.amounts())
             .collect(Collectors.joining(", "))
         : null;
@@ -133,25 +137,27 @@ public record Comparison(int total, List<Entry> entries) {
 
   /** A change for a viewer who may not read what the key held before. */
   public static Entry ofChange(Change change) {
-    Entry entry = ofKey(change.key(), null, change.content());
+    Entry entry = ofKey(change.key(), null, change.row());
     boolean isRewrite = !change.isDeletion() && !change.priorOrder().equals(OrderId.NONE);
     return isRewrite
         ? new Entry(entry.id(), entry.name(), Kind.CHANGED, entry.fields(), entry.more())
         : entry;
   }
 
-  private static JsonNode tree(Key key, @Nullable Content content) {
+  private static JsonNode tree(@Nullable Row row) {
+ if (row == null) {
+ return MissingNode.getInstance();
+ }
     ObjectNode facts = JsonMapper.shared().createObjectNode();
-    return switch (content) {
-      case null -> MissingNode.getInstance();
+    return switch (row.content()) {
       case Counter counter ->
           facts
               .put("value", counter.value())
               .put("bounds", counter.low() + " to " + counter.high());
       case Value value ->
-          ShownContent.document(key, value)
+          ShownContent.document(row.key(), value)
               .orElseGet(
-                  () -> facts.put("value", ShownContent.of(key, value, ShownContent.WHOLE).text()));
+                  () -> facts.put("value", ShownContent.of(row, ShownContent.WHOLE).text()));
     };
   }
 }

@@ -106,7 +106,7 @@ public record KeyListing(List<Entry> entries, @Nullable String next) {
   private static Entry entry(Row row) {
     return new Entry(
         KeyNames.of(row.key()),
-        ShownContent.of(row.key(), row.content(), ShownContent.BRIEF),
+        ShownContent.of(row, ShownContent.BRIEF),
         row.modifiedAt().value());
   }
 }

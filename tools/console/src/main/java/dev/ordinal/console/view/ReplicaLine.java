@@ -1,7 +1,6 @@
 package dev.ordinal.console.view;
 
-import dev.ordinal.client.ReplicaHealth;
-import dev.ordinal.client.ReplicaStatus;
+import dev.ordinal.client.admin.ReplicaStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +14,7 @@ public record ReplicaLine(
     int node,
     String address,
     @Nullable ReplicaStatus status,
-    @Nullable ReplicaHealth health,
+    @Nullable ReplicaStatus health,
     @Nullable String failure) {
   /** What a page shows of it. */
   public record Shown(

@@ -1,9 +1,9 @@
 package dev.ordinal.console.view;
 
-import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Pool;
+import dev.ordinal.client.Row;
 import dev.ordinal.client.Value;
 import dev.ordinal.common.Printable;
 import java.nio.charset.StandardCharsets;
@@ -74,15 +74,15 @@ public record ShownContent(
 
   /** What a row holds of a pool. */
   public record ShownAllocation(String pool, String amounts) {
-    static List<ShownAllocation> of(Value value) {
-      return value.allocations().stream()
+    static List<ShownAllocation> of(Row row) {
+ return row.allocations().stream()
           .map(each -> new ShownAllocation(KeyNames.of(each.pool()), each.amounts().toString()))
           .toList();
     }
   }
 
-  public static ShownContent of(Key key, Content content, int lengthMax) {
-    return switch (content) {
+  public static ShownContent of(Row row, int lengthMax) {
+ return switch (row.content()) {
       case Counter(long value, long low, long high) ->
           new ShownContent(
               Form.COUNTER,
@@ -93,20 +93,19 @@ public record ShownContent(
               Long.toString(high),
               null,
               List.of());
-      case Value value when value.pool().isPresent() ->
+      case Value value when row.isPool() ->
           new ShownContent(
               Form.POOL,
-              value.pool().orElseThrow().toString(),
+              row.pool().toString(),
               value.size(),
               false,
               null,
               null,
-              ShownPool.of(value.pool().orElseThrow()),
+              ShownPool.of(row.pool()),
               List.of());
-      case Value value ->
-          document(key, value)
-              .map(json -> cut(Form.JSON, written(json, lengthMax), value, lengthMax))
-              .orElseGet(() -> plain(key, value, lengthMax));
+      case Value value -> document(row.key(), value)
+              .map(json -> cut(Form.JSON, written(json, lengthMax), row, lengthMax))
+              .orElseGet(() -> plain(row, lengthMax));
     };
   }
 
@@ -117,11 +116,11 @@ public record ShownContent(
   }
 
   /** Text has no fields that could be hidden one by one, so one secret hides all of it. */
-  private static ShownContent plain(Key key, Value value, int lengthMax) {
-    byte[] bytes = value.toBytes();
-    if (Redaction.hidesAll(key)
+  private static ShownContent plain(Row row, int lengthMax) {
+ byte[] bytes = row.value().toBytes();
+ if (Redaction.hidesAll(row.key())
         || Redaction.hasSecret(new String(bytes, StandardCharsets.ISO_8859_1))) {
-      return cut(Form.HIDDEN, Redaction.HIDDEN, value, lengthMax);
+      return cut(Form.HIDDEN, Redaction.HIDDEN, row, lengthMax);
     }
     String text = Printable.of(Arrays.copyOf(bytes, Math.min(bytes.length, lengthMax)));
     boolean isCut = text.length() > lengthMax || bytes.length > lengthMax;
@@ -133,20 +132,19 @@ public record ShownContent(
         null,
         null,
         null,
-        ShownAllocation.of(value));
+        ShownAllocation.of(row));
   }
 
-  private static ShownContent cut(Form form, String text, Value value, int lengthMax) {
+  private static ShownContent cut(Form form, String text, Row row, int lengthMax) {
     boolean isCut = text.length() > lengthMax;
     return new ShownContent(
         form,
-        isCut ? text.substring(0, lengthMax) : text,
-        value.size(),
+        isCut ? text.substring(0, lengthMax) : text, row.value().size(),
         isCut,
         null,
         null,
         null,
-        ShownAllocation.of(value));
+        ShownAllocation.of(row));
   }
 
   /** The value as a JSON object or array without its secrets; empty if it is neither, or hidden. */

@@ -1,9 +1,8 @@
 package dev.ordinal.console.view;
 
-import dev.ordinal.client.CommitTimes;
 import dev.ordinal.client.HistoryId;
-import dev.ordinal.client.ReplicaHealth;
-import dev.ordinal.client.ReplicaStatus;
+import dev.ordinal.client.admin.CommitTimes;
+import dev.ordinal.client.admin.ReplicaStatus;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -56,7 +55,7 @@ public record StoreSample(long millis, List<ReplicaLine> replicas) {
   }
 
   /** As the leader sees it, or else any replica. */
-  public Optional<ReplicaHealth> health() {
+  public Optional<ReplicaStatus> health() {
     return Stream.concat(leader().stream(), replicas.stream())
         .map(ReplicaLine::health)
         .filter(Objects::nonNull)
@@ -78,8 +77,8 @@ public record StoreSample(long millis, List<ReplicaLine> replicas) {
   }
 
   private @Nullable Double latency(StoreSample before) {
-    CommitTimes now = health().map(ReplicaHealth::commitTimes).orElse(null);
-    CommitTimes then = before.health().map(ReplicaHealth::commitTimes).orElse(null);
+    CommitTimes now = health().map(ReplicaStatus::commitTimes).orElse(null);
+    CommitTimes then = before.health().map(ReplicaStatus::commitTimes).orElse(null);
     if (now == null || then == null || now.batches() <= then.batches()) {
       return null;
     }

@@ -1,8 +1,8 @@
 package dev.ordinal.console.view;
 
-import dev.ordinal.client.BackupStatus;
-import dev.ordinal.client.ReplicaHealth;
-import dev.ordinal.client.StoreSpace;
+import dev.ordinal.client.admin.BackupStatus;
+import dev.ordinal.client.admin.ReplicaStatus;
+import dev.ordinal.client.admin.StoreSpace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -49,7 +49,7 @@ public record Trouble(Severity severity, String title, String advice, @Nullable 
     sample.health().flatMap(health -> ofSpace(health.space())).ifPresent(found::add);
     sample
         .health()
-        .flatMap(ReplicaHealth::lastBackup)
+        .flatMap(ReplicaStatus::lastBackup)
         .flatMap(backup -> ofBackup(backup, sample.millis()))
         .ifPresent(found::add);
     return Collections.unmodifiableList(found);

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Pool;
-import dev.ordinal.client.StoredValues;
+import dev.ordinal.client.Value;
+import dev.ordinal.client.internal.wire.PoolText;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class PoolMapTest {
   private static Map.Entry<Key, Pool> pool(String key, String text) {
-    return Map.entry(Key.of(key), StoredValues.pool(text).pool().orElseThrow());
+    return Map.entry(Key.of(key), PoolText.parse(Value.of(text)));
   }
 
   @Test

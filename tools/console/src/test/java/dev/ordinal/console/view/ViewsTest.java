@@ -2,18 +2,18 @@ package dev.ordinal.console.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.client.Amounts;
-import dev.ordinal.client.BackupStatus;
-import dev.ordinal.client.CommitTimes;
-import dev.ordinal.client.Demand;
+import com.google.protobuf.ByteString;
 import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
-import dev.ordinal.client.ReplicaHealth;
-import dev.ordinal.client.ReplicaStatus;
-import dev.ordinal.client.StoreSpace;
-import dev.ordinal.client.StoredValues;
+import dev.ordinal.client.Row;
 import dev.ordinal.client.Value;
+import dev.ordinal.client.admin.BackupStatus;
+import dev.ordinal.client.admin.CommitTimes;
+import dev.ordinal.client.admin.ReplicaStatus;
+import dev.ordinal.client.admin.StoreSpace;
+import dev.ordinal.client.internal.wire.RowCodec;
+import dev.ordinal.proto.store.v1.Allocation;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,7 +55,7 @@ class ViewsTest {
         node,
         "host:" + node,
         status,
-        new ReplicaHealth("0.3", space, Optional.empty(), times),
+        new ReplicaStatus("0.3", space, Optional.empty(), times),
         null);
   }
 
@@ -87,9 +87,9 @@ class ViewsTest {
   @Test
   void aBackupIsTroubleAfterTwoDays() {
     ReplicaLine leader = leader(5);
-    ReplicaHealth health = Objects.requireNonNull(leader.health());
-    ReplicaHealth backedUp =
-        new ReplicaHealth(
+    ReplicaStatus health = Objects.requireNonNull(leader.health());
+    ReplicaStatus backedUp =
+        new ReplicaStatus(
             "0.3",
             health.space(),
             Optional.of(new BackupStatus(OrderId.of(1), Instant.EPOCH)),
@@ -135,7 +135,7 @@ class ViewsTest {
   @Test
   void aLongValueIsCutAndSaysSo() {
     ShownContent shown =
-        ShownContent.of(Key.of("k"), Value.of("x".repeat(1_000)), ShownContent.BRIEF);
+        ShownContent.of(row("x".repeat(1_000)), ShownContent.BRIEF);
     assertThat(shown)
         .isEqualTo(
             new ShownContent(
@@ -152,17 +152,15 @@ class ViewsTest {
   @Test
   void aPoolShowsItsDimensionsAndAMoveIsAChange() {
     Key key = Key.of("k");
-    Value pool = StoredValues.pool("cpu=1/4 allocations=1 closed");
-    Value here =
-        StoredValues.holding(
-            Value.of("[1]"), List.of(Demand.of(Amounts.of("cpu", 1), Key.of("a"))));
-    Value there = StoredValues.holding(here, List.of(Demand.of(Amounts.of("cpu", 1), Key.of("b"))));
+    Row pool = RowCodec.row(stored("cpu=1/4 allocations=1 closed").setIsPool(true).build());
+    Row here = holding("a");
+    Row there = holding("b");
 
-    assertThat(ShownContent.of(key, pool, ShownContent.BRIEF).pool())
+    assertThat(ShownContent.of(pool, ShownContent.BRIEF).pool())
         .isEqualTo(
             new ShownContent.ShownPool(
                 List.of(new ShownContent.Dimension("cpu", "1", "4")), 1, true, false));
-    assertThat(ShownContent.of(key, here, ShownContent.BRIEF).allocations())
+    assertThat(ShownContent.of(here, ShownContent.BRIEF).allocations())
         .containsExactly(new ShownContent.ShownAllocation("a", "cpu=1"));
     assertThat(Comparison.differ(here, there)).isTrue();
     assertThat(Comparison.ofKey(key, here, there).fields())
@@ -182,15 +180,15 @@ class ViewsTest {
             "{'password': 'hunter2'"
       })
   void aSecretIsHiddenInItsUsualForms(String text) {
-    Value value = Value.of(text.replace('\'', '"'));
-    assertThat(ShownContent.of(Key.of("k"), value, ShownContent.WHOLE).text())
+    Row value = row(text.replace('\'', '"'));
+    assertThat(ShownContent.of(value, ShownContent.WHOLE).text())
         .doesNotContain("hunter2");
     assertThat(Comparison.ofKey(Key.of("k"), null, value).toString()).doesNotContain("hunter2");
   }
 
   @Test
   void aHugeDocumentMakesASmallDifference() {
-    Value huge = Value.of("{\"%s\":[%s0]}".formatted("a".repeat(40_000), "0,".repeat(100_000)));
+    Row huge = row("{\"%s\":[%s0]}".formatted("a".repeat(40_000), "0,".repeat(100_000)));
     Comparison.Entry entry = Comparison.ofKey(Key.of("k"), null, huge);
     assertThat(entry.more()).isTrue();
     assertThat(entry.toString()).hasSizeLessThan(4_000);
@@ -200,7 +198,7 @@ class ViewsTest {
   void longTextsAreShownWhereTheyDiffer() {
     Comparison.Field field =
         Comparison.ofKey(
-                Key.of("k"), Value.of("x".repeat(500) + "1"), Value.of("x".repeat(500) + "2"))
+                Key.of("k"), row("x".repeat(500) + "1"), row("x".repeat(500) + "2"))
             .fields()
             .getFirst();
     assertThat(field.before()).endsWith("x1");
@@ -212,5 +210,18 @@ class ViewsTest {
     assertThat(Paged.of(IntStream.range(0, 52).boxed().toList(), 500).items())
         .containsExactly(50, 51);
     assertThat(Paged.of(List.of(), 500).items()).isEmpty();
+  }
+
+  private static Row row(String value) {
+    return Row.of(Key.of("k"), Value.of(value), OrderId.of(1));
+  }
+
+  private static Row holding(String pool) {
+    var allocation = Allocation.newBuilder().setPool(ByteString.copyFromUtf8(pool)).setAmounts("cpu=1");
+    return RowCodec.row(stored("[1]").addAllocations(allocation).build());
+  }
+
+  private static dev.ordinal.proto.store.v1.Row.Builder stored(String value) {
+    return dev.ordinal.proto.store.v1.Row.newBuilder().setKey(ByteString.copyFromUtf8("k")).setValue(ByteString.copyFromUtf8(value));
   }
 }

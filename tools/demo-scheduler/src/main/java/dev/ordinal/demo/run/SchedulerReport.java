@@ -1,7 +1,6 @@
 package dev.ordinal.demo.run;
 
-import com.google.common.collect.Maps;
-import dev.ordinal.client.Refusal;
+import com.google.common.collect.ImmutableSortedMap;
 import dev.ordinal.demo.model.PendingTask;
 import dev.ordinal.demo.model.Placement;
 import java.util.List;
@@ -27,7 +26,7 @@ public record SchedulerReport(
     List<PendingTask> unplaced,
     List<String> unplacedExamples,
     long attempts,
-    Map<Refusal.Kind, Long> refusals,
+    Map<String, Long> refusals,
     Transactions transactions,
     Histogram decidingMicros,
     Histogram committingMicros) {
@@ -35,7 +34,7 @@ public record SchedulerReport(
     placements = List.copyOf(placements);
     unplaced = List.copyOf(unplaced);
     unplacedExamples = List.copyOf(unplacedExamples);
-    refusals = Maps.immutableEnumMap(refusals);
+    refusals = ImmutableSortedMap.copyOf(refusals);
   }
 
   /** How many tasks were refused because of what others had committed. */

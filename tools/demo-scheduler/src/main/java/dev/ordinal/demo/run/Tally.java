@@ -3,13 +3,15 @@ package dev.ordinal.demo.run;
 import dev.ordinal.client.GroupOutcome;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.Outcome;
+import dev.ordinal.client.PoolRefusal;
 import dev.ordinal.client.Refusal;
+import dev.ordinal.client.RefusalReason;
 import dev.ordinal.demo.model.PendingTask;
 import dev.ordinal.demo.model.Placement;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.HdrHistogram.Histogram;
 
@@ -21,7 +23,7 @@ public final class Tally {
   private final List<Placement> placements = new ArrayList<>();
   private final List<PendingTask> unplaced = new ArrayList<>();
   private final List<String> unplacedExamples = new ArrayList<>();
-  private final Map<Refusal.Kind, Long> refusals = new EnumMap<>(Refusal.Kind.class);
+  private final Map<String, Long> refusals = new TreeMap<>();
   private final Histogram decidingMicros = new Histogram(3);
   private final Histogram committingMicros = new Histogram(3);
   private long attempts;
@@ -46,7 +48,7 @@ public final class Tally {
   public void answered(Outcome outcome, long latencyNanos) {
     unanswered--;
     switch (outcome) {
-      case Outcome.Committed(_, List<GroupOutcome> groups) -> {
+      case Outcome.Committed(_, List<GroupOutcome> groups, _) -> {
         committed++;
         countRefusals(groups);
       }
@@ -76,11 +78,23 @@ public final class Tally {
 
   private void countRefusals(List<GroupOutcome> groups) {
     for (GroupOutcome group : groups) {
-      if (group instanceof GroupOutcome.Refused(Refusal refusal)) {
-        refusals.merge(refusal.kind(), 1L, Long::sum);
+      if (group instanceof Refusal refusal) {
+        refusals.merge(kind(refusal.reason()), 1L, Long::sum);
         listener.onRefused(refusal);
       }
     }
+  }
+
+  private static String kind(RefusalReason reason) {
+    return switch (reason) {
+      case PoolRefusal _, RefusalReason.OutOfBounds _ -> "bound";
+      case RefusalReason.GuardFailed _, RefusalReason.CounterGuardFailed _ -> "guard";
+      case RefusalReason.Written _ -> "write";
+      case RefusalReason.Deleted _ -> "delete";
+      case RefusalReason.RangeChanged _ -> "phantom";
+      case RefusalReason.JournalMoved _ -> "journal_moved";
+      default -> "other";
+    };
   }
 
   /** An explanation examines every node, so only the first few tasks get one. */

@@ -196,7 +196,7 @@ final class Interleaving {
     steps.add(() -> {
       Optional<String> dryRun = new Admission(ledger(), claim).objection();
       Outcome outcome = commit(admission.transaction());
-      if (outcome.isCommitted() || outcome.poolDiagnosis(0).isPresent()) {
+      if (outcome.isCommitted() || outcome.poolRefusal(0).isPresent()) {
         assertThat(outcome.isCommitted()).as("dry run: %s", dryRun).isEqualTo(dryRun.isEmpty());
       }
       if (outcome.isCommitted()) {

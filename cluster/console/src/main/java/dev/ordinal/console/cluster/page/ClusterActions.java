@@ -1,6 +1,6 @@
 package dev.ordinal.console.cluster.page;
 
-import dev.ordinal.client.AccessRule;
+import dev.ordinal.client.admin.AccessRule;
 import dev.ordinal.common.Printable;
 import dev.ordinal.console.access.Denied;
 import dev.ordinal.console.access.Viewer;

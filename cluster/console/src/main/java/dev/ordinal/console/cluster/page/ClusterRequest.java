@@ -1,6 +1,6 @@
 package dev.ordinal.console.cluster.page;
 
-import dev.ordinal.client.AccessRule;
+import dev.ordinal.client.admin.AccessRule;
 import dev.ordinal.console.cluster.source.ClusterSources;
 import dev.ordinal.console.page.PageRequest;
 import dev.ordinal.manager.access.Rights;

@@ -1,6 +1,6 @@
 package dev.ordinal.console.cluster.page;
 
-import dev.ordinal.client.AccessRule;
+import dev.ordinal.client.admin.AccessRule;
 import dev.ordinal.console.access.Denied;
 import dev.ordinal.console.access.Viewer;
 import dev.ordinal.console.cluster.source.ClusterSources;
@@ -95,7 +95,7 @@ record FleetPages(ClusterSources sources) {
         : GrantedRights.of(
             viewer.identity(),
             viewer.grants(),
-            sources.client().access().rules().rules().stream()
+            sources.client().admin().access().rules().rules().stream()
                 .filter(AccessRule.Grant.class::isInstance)
                 .map(AccessRule.Grant.class::cast)
                 .toList());

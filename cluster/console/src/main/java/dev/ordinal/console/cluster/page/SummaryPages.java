@@ -1,7 +1,7 @@
 package dev.ordinal.console.cluster.page;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.ordinal.client.AccessRule.Right;
+import dev.ordinal.client.admin.AccessRule.Right;
 import dev.ordinal.console.cluster.source.ClusterMirror;
 import dev.ordinal.console.cluster.source.ClusterSources;
 import dev.ordinal.console.cluster.source.Scene;

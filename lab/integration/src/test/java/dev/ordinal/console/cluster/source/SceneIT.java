@@ -259,7 +259,7 @@ class SceneIT {
     OptionalLong early = OptionalLong.of(mirror.history().coverage().oldest() - 2);
     assertThat(mirror.at(early).catalog().order()).isEqualTo(early.getAsLong());
 
-    var _ = client.retention().moveFloor(client.snapshot().order());
+    var _ = client.admin().retention().moveFloor(client.snapshot().order());
     boolean _ = mirror.history().maintain();
 
     assertThatThrownBy(() -> mirror.at(early))
@@ -282,7 +282,7 @@ class SceneIT {
     Scene _ = mirror.at(OptionalLong.of(oldest));
     long floor = atFloor.catalog().order();
 
-    var _ = client.retention().moveFloor(OrderId.of(floor));
+    var _ = client.admin().retention().moveFloor(OrderId.of(floor));
 
     assertThat(mirror.at(OptionalLong.of(floor)).tiles(CLUSTER)).isEqualTo(atFloor.tiles(CLUSTER));
   }
@@ -295,7 +295,7 @@ class SceneIT {
     Scene past = mirror.at(OptionalLong.of(before));
 
     // From here on, the store refuses a scan at that moment.
-    var _ = client.retention().moveFloor(client.snapshot().order());
+    var _ = client.admin().retention().moveFloor(client.snapshot().order());
 
     assertThat(past.tasks("later").find(new TaskIndex.Search("", "", "", 0)).tasks().items())
         .isEmpty();

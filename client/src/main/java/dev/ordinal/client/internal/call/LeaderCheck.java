@@ -1,0 +1,159 @@
+package dev.ordinal.client.internal.call;
+
+import com.google.common.base.Splitter;
+import com.google.common.primitives.Longs;
+import dev.ordinal.client.internal.loop.ClientLoop;
+import dev.ordinal.common.Backoff;
+import dev.ordinal.proto.store.v1.StatusReply;
+import dev.ordinal.proto.store.v1.StatusRequest;
+import dev.ordinal.proto.store.v1.StoreGrpc;
+import io.grpc.stub.ClientCalls;
+import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Asks another replica who leads, while a request waits at the presumed leader. A leader that is
+ * frozen or cut off closes no connection. The store replaces it much sooner than the request would
+ * time out, and a shorter timeout would abandon a leader that is merely slow. Confined to the loop.
+ */
+public final class LeaderCheck {
+  /** The store replaces no silent leader sooner. */
+  private static final Duration SUSPECT_AFTER = Duration.ofMillis(400);
+
+  private static final Duration ANSWER_MAX = Duration.ofSeconds(1);
+
+  private record Waiting(String address, long sinceNanos) {}
+
+  private final ClientLoop loop;
+  private final Replicas replicas;
+  private final Backoff pauses;
+
+  /** By the action that leaves the replica, oldest first. */
+  private final Map<Runnable, Waiting> requests = new LinkedHashMap<>();
+
+  private boolean isScheduled;
+  private int turn;
+
+  /** The highest ballot that a replica has reported, and the history that it belongs to. */
+  private long[] highestBallot = {};
+
+  private long history;
+
+  LeaderCheck(ClientLoop loop, Replicas replicas) {
+    this.loop = loop;
+    this.replicas = replicas;
+    this.pauses = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(1), loop.host().random());
+  }
+
+  /**
+   * From now on a request waits at {@code address}. Runs {@code leave} if another replica leads.
+   */
+  public void watch(String address, Runnable leave) {
+    forget(leave);
+    if (replicas.knowsSeveral()) {
+      requests.put(leave, new Waiting(address, loop.nanoTime()));
+      checkAfter(SUSPECT_AFTER);
+    }
+  }
+
+  /** The request of {@code leave} has ended. */
+  public void forget(Runnable leave) {
+    requests.remove(leave);
+  }
+
+  private void checkAfter(Duration delay) {
+    if (!isScheduled) {
+      isScheduled = true;
+      loop.after(delay, this::check);
+    }
+  }
+
+  private void check() {
+    isScheduled = false;
+    Waiting oldest = requests.isEmpty() ? null : requests.values().iterator().next();
+    long waited = oldest == null ? 0 : loop.nanoTime() - oldest.sinceNanos();
+    if (oldest != null && waited >= SUSPECT_AFTER.toNanos()) {
+      checkAfter(pauses.next());
+      ask(oldest.address());
+      return;
+    }
+    pauses.reset();
+    if (oldest != null) {
+      checkAfter(SUSPECT_AFTER.minusNanos(waited));
+    }
+  }
+
+  private void ask(String suspect) {
+    List<String> others = replicas.othersThan(suspect);
+    if (!others.isEmpty()) {
+      turn = (turn + 1) % others.size();
+      ClientCalls.asyncUnaryCall(
+          replicas
+              .channel(others.get(turn))
+              .newCall(StoreGrpc.getStatusMethod(), loop.deadline(ANSWER_MAX)),
+          StatusRequest.getDefaultInstance(),
+          new Answer(suspect));
+    }
+  }
+
+  /** A replica that hangs may keep naming a leader that others know to be replaced. */
+  private boolean isOutdated(StatusReply status) {
+    long[] ballot =
+        Splitter.on('.')
+            .splitToStream(status.getBallot())
+            .mapToLong(part -> Objects.requireNonNullElse(Longs.tryParse(part), 0L))
+            .toArray();
+    if (status.getHistory() == history && Arrays.compare(ballot, highestBallot) < 0) {
+      return true;
+    }
+    history = status.getHistory();
+    highestBallot = ballot;
+    return false;
+  }
+
+  /** An address that no member has may be another name of the leader, so it is given its time. */
+  private void leaveIfReplaced(String suspect, StatusReply status) {
+    String leader = status.getLeader().getAddress();
+    boolean isMember =
+        status.getMembersList().stream().anyMatch(member -> member.getAddress().equals(suspect));
+    if (isOutdated(status) || !isMember || !Address.isOne(leader) || leader.equals(suspect)) {
+      return;
+    }
+    replicas.hinted(suspect, leader);
+    List<Runnable> leaving = new ArrayList<>(requests.keySet());
+    for (Runnable leave : leaving) {
+      Waiting waiting = requests.get(leave);
+      if (waiting != null && waiting.address().equals(suspect)) {
+        forget(leave);
+        leave.run();
+      }
+    }
+  }
+
+  private final class Answer implements StreamObserver<StatusReply> {
+    private final String suspect;
+
+    Answer(String suspect) {
+      this.suspect = suspect;
+    }
+
+    @Override
+    public void onNext(StatusReply status) {
+      loop.run(() -> leaveIfReplaced(suspect, status));
+    }
+
+    @Override
+    public void onError(Throwable error) {
+      // The next check asks another replica.
+    }
+
+    @Override
+    public void onCompleted() {}
+  }
+}

@@ -1,0 +1,65 @@
+package dev.ordinal.client.internal.call;
+
+import dev.ordinal.client.internal.loop.ClientLoop;
+import dev.ordinal.proto.store.v1.Member;
+import dev.ordinal.proto.store.v1.StatusReply;
+import dev.ordinal.proto.store.v1.StatusRequest;
+import dev.ordinal.proto.store.v1.StoreGrpc;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Polls the member list every few seconds, so that a client keeps working when all of its initial
+ * replicas are replaced. Confined to the event loop.
+ */
+public final class MemberWatch {
+  private static final Duration PERIOD = Duration.ofSeconds(2);
+
+  /**
+   * A process beside a replica always reaches that one, so it may name a longer period. That
+   * applies while the answers stay the same.
+   */
+  private static final Duration PERIOD_MAX =
+      Duration.ofSeconds(Math.max(PERIOD.toSeconds(), Long.getLong("ordinal.members.seconds", 0)));
+
+  private final ClientLoop loop;
+  private final Replicas replicas;
+  private final Calls calls;
+  private List<String> members = List.of();
+  private Duration period = PERIOD;
+
+  public MemberWatch(ClientLoop loop, Replicas replicas, Calls calls) {
+    this.loop = loop;
+    this.replicas = replicas;
+    this.calls = calls;
+  }
+
+  public void start() {
+    loop.after(period, this::ask);
+  }
+
+  private void ask() {
+    var _ =
+        calls
+            .call(
+                StoreGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), Calls.Route.LEADER)
+            .whenComplete(
+                (reply, failure) -> loop.run(() -> answered(failure == null ? reply : null)));
+  }
+
+  private void answered(@Nullable StatusReply reply) {
+    boolean isSame = reply != null && addresses(reply).equals(members);
+    period = isSame ? Collections.min(List.of(PERIOD_MAX, period.plus(PERIOD))) : PERIOD;
+    start();
+    if (reply != null) {
+      members = addresses(reply);
+      replicas.learn(members);
+    }
+  }
+
+  private static List<String> addresses(StatusReply reply) {
+    return reply.getMembersList().stream().map(Member::getAddress).toList();
+  }
+}

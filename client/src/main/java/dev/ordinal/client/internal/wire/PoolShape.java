@@ -1,0 +1,104 @@
+package dev.ordinal.client.internal.wire;
+
+import dev.ordinal.client.Amounts;
+import dev.ordinal.client.Internals;
+import java.util.Arrays;
+
+/** What ordinary allocations do not change about a pool. Pools may share one. Immutable. */
+public final class PoolShape {
+  /** The reserved amounts of a pool that has no reservation. */
+  static final long[] UNRESERVED = {};
+
+  private final String[] names;
+  private final long[] capacities;
+  private final long[] reserved;
+  private final State state;
+
+  public enum State {
+    OPEN,
+    CLOSED,
+    NAME;
+
+    public static State of(boolean isClosed, boolean isName) {
+      if (isName) {
+        return NAME;
+      }
+      return isClosed ? CLOSED : OPEN;
+    }
+  }
+
+  /** Takes the arrays over. The names are ascending, and {@code reserved} may be empty. */
+  public PoolShape(String[] names, long[] capacities, long[] reserved, State state) {
+    this.names = names;
+    this.capacities = capacities;
+    this.reserved = reserved;
+    this.state = state;
+  }
+
+  public int dimensions() {
+    return names.length;
+  }
+
+  String name(int dimension) {
+    return names[dimension];
+  }
+
+  long capacity(int dimension) {
+    return capacities[dimension];
+  }
+
+  Amounts capacity() {
+    return amounts(capacities);
+  }
+
+  /** Returns -1 if the pool lacks the dimension. */
+  int indexOf(String name) {
+    for (int i = 0; i < names.length; i++) {
+      if (names[i].equals(name)) {
+        return i;
+      }
+    }
+    return -1;
+  }
+
+  boolean isReserved() {
+    return reserved.length > 0;
+  }
+
+  long reserved(int dimension) {
+    return isReserved() ? reserved[dimension] : 0;
+  }
+
+  Amounts reserved() {
+    return isReserved() ? amounts(reserved) : Amounts.NONE;
+  }
+
+  /** Takes over an amount for each dimension. */
+  PoolShape withReserved(long[] byDimension) {
+    return new PoolShape(names, capacities, byDimension, state);
+  }
+
+  State state() {
+    return state;
+  }
+
+  /** Takes over an amount for each dimension. */
+  Amounts amounts(long[] byDimension) {
+    return Internals.amounts(names, byDimension);
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof PoolShape shape
+        && state == shape.state
+        && Arrays.equals(reserved, shape.reserved)
+        && Arrays.equals(capacities, shape.capacities)
+        && Arrays.equals(names, shape.names);
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * (31 * Arrays.hashCode(names) + Arrays.hashCode(capacities))
+        + Arrays.hashCode(reserved);
+  }
+}
