@@ -51,8 +51,8 @@ public final class Leaders {
   }
 
   /**
-   * Waits until every replica knows a leader. Until then, a new store has no feature level that
-   * allows pools, and may not survive the loss of a replica.
+   * Waits until every replica knows a leader. Until then, a new store may not survive the loss of a
+   * replica.
    *
    * @throws IllegalStateException if one does not within {@code timeout}
    */

@@ -66,7 +66,6 @@ final class CommandQueue {
     List<Long> tickets = new ArrayList<>();
     List<Payload> cut = new ArrayList<>();
     long length = 0;
-    boolean mayCompress = waiting.getFirst().mayCompress();
     do {
       Event.Proposed next = waiting.removeFirst();
       tickets.add(next.ticket());
@@ -75,8 +74,7 @@ final class CommandQueue {
     } while (!waiting.isEmpty() && fits(cut.size(), length, waiting.getFirst()));
     commands -= cut.size();
     bytes -= length;
-    Payload batch = Batch.encode(cut);
-    return new Cut(tickets, Entry.batch(mayCompress ? CompressedBatch.ifShorter(batch) : batch));
+    return new Cut(tickets, Entry.batch(CompressedBatch.ifShorter(Batch.encode(cut))));
   }
 
   private boolean fits(int count, long length, Event.Proposed next) {

@@ -30,17 +30,10 @@ public sealed interface Event {
   /**
    * A client proposes {@code commands} for one slot. {@code ticket} identifies the request for the
    * driver.
-   *
-   * @param mayCompress whether all replicas can read a compressed batch
    */
-  record Proposed(long ticket, List<Payload> commands, boolean mayCompress) implements Event {
+  record Proposed(long ticket, List<Payload> commands) implements Event {
     public Proposed {
       commands = List.copyOf(commands);
-    }
-
-    /** A proposal for a plain batch. */
-    public Proposed(long ticket, List<Payload> commands) {
-      this(ticket, commands, false);
     }
 
     /** The total size of the commands. */

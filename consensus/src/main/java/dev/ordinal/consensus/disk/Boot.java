@@ -8,7 +8,7 @@ package dev.ordinal.consensus.disk;
  * @param foundGroup the last write group that the process found on the disk, or {@link #UNKNOWN}
  */
 public record Boot(long boot, long process, long foundGroup) {
-  /** The {@link #foundGroup} of a process that does not report it, which is any before 0.9. */
+  /** The {@link #foundGroup} of a boot that was recorded without one. */
   public static final long UNKNOWN = -1;
 
   /** A boot whose {@link #foundGroup} is not known. */

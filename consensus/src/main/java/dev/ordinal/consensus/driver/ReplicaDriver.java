@@ -133,8 +133,8 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
    * Proposes {@code commands} for one slot. {@code ticket} comes back with the applied entry or in
    * an answer, unless the process ends first. Never blocks; thread-safe.
    */
-  public void propose(long ticket, List<Payload> commands, boolean mayCompress) {
-    Event.Proposed proposed = new Event.Proposed(ticket, commands, mayCompress);
+  public void propose(long ticket, List<Payload> commands) {
+    Event.Proposed proposed = new Event.Proposed(ticket, commands);
     request(proposed, ticket, proposed.bytes());
   }
 

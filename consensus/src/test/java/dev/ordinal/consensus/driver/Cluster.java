@@ -126,7 +126,7 @@ final class Cluster implements AutoCloseable {
    * Proposes at {@code member}; completes with a verdict, or with {@link #COMMITTED} once applied.
    */
   CompletableFuture<RequestAnswer> propose(int member, Payload command) {
-    return ask(ticket -> driver(member).propose(ticket, List.of(command), true));
+    return ask(ticket -> driver(member).propose(ticket, List.of(command)));
   }
 
   CompletableFuture<RequestAnswer> read(int member) {

@@ -51,7 +51,7 @@ class HaltTest {
     try (ReplicaDriver driver =
         start(new FullLog(disk, 3), recovered, new Machine(_ -> {}), threading)) {
       for (int ticket = 1; !halted.isDone(); ticket++) {
-        driver.propose(ticket, List.of(Payload.EMPTY), true);
+        driver.propose(ticket, List.of(Payload.EMPTY));
         Thread.onSpinWait();
       }
       assertThat(halted.get(2, TimeUnit.MINUTES)).isEqualTo(Halt.Reason.STORAGE);

@@ -216,7 +216,7 @@ public final class CommandEncoder {
     return demands.stream().map(CommandEncoder::encode).toList();
   }
 
-  /** An ordinary demand has no field that release 0.7.0 lacks. */
+  /** An ordinary demand leaves out the fields that have their default. */
   private static dev.ordinal.proto.store.v1.Demand encode(Demand demand) {
     var message =
         dev.ordinal.proto.store.v1.Demand.newBuilder().setAmounts(demand.amounts().toString());

@@ -34,11 +34,11 @@ final class PoolRefusalCodec {
           .setClosed(unmet.failed().closed())
           .setMissing(unmet.failed().missing())
           .setTaken(unmet.taken());
-      writeSinceLevel09(unmet, message.getUnmetBuilder());
+      writeCapacityDetails(unmet, message.getUnmetBuilder());
     }
   }
 
-  private static void writeSinceLevel09(
+  private static void writeCapacityDetails(
       UnmetDemand unmet, dev.ordinal.proto.store.v1.UnmetDemand.Builder message) {
     if (unmet.failed().tooSmall() + unmet.failed().reserved() > 0) {
       message.setTooSmall(unmet.failed().tooSmall()).setReserved(unmet.failed().reserved());

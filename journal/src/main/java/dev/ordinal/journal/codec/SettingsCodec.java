@@ -4,7 +4,6 @@ import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.settings.LastBackup;
 import dev.ordinal.journal.settings.SettingsChange;
 import dev.ordinal.proto.store.v1.Command;
-import dev.ordinal.proto.store.v1.CountWrites;
 
 /** Changes of settings as the log holds them. */
 final class SettingsCodec {
@@ -12,9 +11,6 @@ final class SettingsCodec {
 
   static void encode(SettingsChange change, Command.Builder message) {
     switch (change) {
-      // Version 0.2 knows this level under another name.
-      case SettingsChange.RaiseLevel(FeatureLevel level) when level == FeatureLevel.V0_2 ->
-          message.getRetentionBuilder().setCountWrites(CountWrites.getDefaultInstance());
       case SettingsChange.RaiseLevel(FeatureLevel level) ->
           message.getSettingsBuilder().setFeatureLevel(level.number());
       case SettingsChange.SetQuota(long bytes) -> message.getSettingsBuilder().setQuotaBytes(bytes);

@@ -28,6 +28,11 @@ public record Interlude(
     public Settings(StoreSettings settings, Retention retention) {
       this(settings.level(), settings.quotaBytes(), retention.policy());
     }
+
+    /** For a backup program that knows no level above {@code known}. The rows are valid there. */
+    public Settings shownAt(FeatureLevel known) {
+      return known.isAtLeast(level) ? this : new Settings(known, quotaBytes, retention);
+    }
   }
 
   public boolean isEmpty() {

@@ -1,6 +1,6 @@
 package dev.ordinal.journal.saving;
 
-import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.settings.ReplayRules;
 import java.time.Duration;
 
 /**
@@ -140,8 +140,8 @@ public record SavePolicy(long checkpointBytes) {
    * pages. A small one does not: it would save little, and cost every read of the past another
    * seek.
    */
-  public boolean writesPages(FeatureLevel level, long keyBytes) {
-    return level.isAtLeast(FeatureLevel.V0_8) && keyBytes >= checkpointBytes / 8;
+  public boolean writesPages(ReplayRules rules, long keyBytes) {
+    return !rules.lacksPages() && keyBytes >= checkpointBytes / 8;
   }
 
   /** Whether to start a save in the background, after so many bytes of commands since the last. */

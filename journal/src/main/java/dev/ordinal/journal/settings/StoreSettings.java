@@ -4,16 +4,20 @@ package dev.ordinal.journal.settings;
  * The replicated settings of a store. Only decided commands change them.
  *
  * @param quotaBytes the quota that an operator has set, or {@link #AUTOMATIC_QUOTA}
- * @param lastBackup recorded from feature level 0.3 on
  * @param compactionMark etcd's API refuses reads and watches below this order ID. Native clients
- *     and retention ignore it. It is 0 below feature level 0.3
+ *     and retention ignore it
  */
 public record StoreSettings(
     FeatureLevel level, long quotaBytes, LastBackup lastBackup, long compactionMark) {
   /** The quota follows the smallest disk of the members. */
   public static final long AUTOMATIC_QUOTA = 0;
 
+  /** Before the first slot. The leader raises the level with the first command. */
   public static final StoreSettings INITIAL = new StoreSettings(FeatureLevel.V0_1, AUTOMATIC_QUOTA);
+
+  /** For a simulated store, which has neither an older log nor older peers. */
+  public static final StoreSettings NEWEST =
+      new StoreSettings(FeatureLevel.NEWEST, AUTOMATIC_QUOTA);
 
   /** The settings of a store that knows of no backup. */
   public StoreSettings(FeatureLevel level, long quotaBytes) {
@@ -25,6 +29,10 @@ public record StoreSettings(
     this(level, quotaBytes, lastBackup, 0);
   }
 
+  public ReplayRules rules() {
+    return new ReplayRules(level);
+  }
+
   /**
    * The settings after {@code change}, in a store whose last order ID is {@code lastOrder}. Setting
    * a quota implies {@link FeatureLevel#V0_3}.
@@ -32,22 +40,18 @@ public record StoreSettings(
   public StoreSettings after(SettingsChange change, long lastOrder) {
     return switch (change) {
       case SettingsChange.RaiseLevel(FeatureLevel next) ->
-          level.isAtLeast(next)
-              ? this
-              : new StoreSettings(next, quotaBytes, lastBackup, compactionMark);
-      // All nodes support the level, or the leader would not have proposed the quota.
+          new StoreSettings(level.max(next), quotaBytes, lastBackup, compactionMark);
       case SettingsChange.SetQuota(long bytes) ->
-          new StoreSettings(level, bytes, lastBackup, compactionMark)
-              .after(new SettingsChange.RaiseLevel(FeatureLevel.V0_3), lastOrder);
+          new StoreSettings(level.max(FeatureLevel.V0_3), bytes, lastBackup, compactionMark);
       case SettingsChange.NoteBackup(LastBackup backup) ->
-          level.isAtLeast(FeatureLevel.V0_3) && backup.order() >= lastBackup.order()
+          !rules().ignoresMarks() && backup.order() >= lastBackup.order()
               ? new StoreSettings(level, quotaBytes, backup, compactionMark)
               : this;
       case SettingsChange.MarkCompacted(long order) ->
-          level.isAtLeast(FeatureLevel.V0_3)
-              ? new StoreSettings(
-                  level, quotaBytes, lastBackup, Math.clamp(order, compactionMark, lastOrder))
-              : this;
+          rules().ignoresMarks()
+              ? this
+              : new StoreSettings(
+                  level, quotaBytes, lastBackup, Math.clamp(order, compactionMark, lastOrder));
     };
   }
 }

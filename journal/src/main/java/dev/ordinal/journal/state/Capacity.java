@@ -48,8 +48,8 @@ record Capacity(
       int leasesMax, int keysMax, int leaseKeysMax, long leaseKeyBytesMax, int endsMax) {}
 
   /**
-   * Bounds on the heap, in force from feature level 0.3. They count by fixed weights, so that all
-   * replicas count the same. A state that is already over a bound stays, but cannot grow.
+   * Bounds on the heap. They count by fixed weights, so that all replicas count the same. A state
+   * that is already over a bound stays, but cannot grow.
    *
    * @param leasesMax of all leases with their keys and claims; more is refused
    * @param sessionsMax of all sessions; more closes those that were touched longest ago

@@ -39,7 +39,7 @@ public record Head(
     }
   }
 
-  /** The state in which nothing has happened. */
+  /** The state before the first slot of a log. */
   public static Head initial(long history, Horizon.Limits horizonLimits) {
     return new Head(
         history,
@@ -97,7 +97,7 @@ public record Head(
   }
 
   /** The head after a change of settings. */
-  Head under(StoreSettings next) {
+  public Head under(StoreSettings next) {
     return new Head(
         history, slot, order, horizon, clock, leasesMade, sessionsOpened, retention, next, times);
   }

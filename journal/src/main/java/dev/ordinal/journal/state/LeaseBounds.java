@@ -5,9 +5,9 @@ import dev.ordinal.journal.validation.LeaseView;
 import java.util.List;
 
 /**
- * The bounds on all leases together, from feature level 0.3 on. Their keys are on the heap, so the
- * bounds follow the memory profile that the store was formatted with. That profile is replicated as
- * the limits of the horizon: a replica's own memory never changes a verdict.
+ * The bounds on all leases together. Their keys are on the heap, so the bounds follow the memory
+ * profile that the store was formatted with. That profile is replicated as the limits of the
+ * horizon: a replica's own memory never changes a verdict.
  *
  * @param keysMax attached keys and claims
  * @param bytesMax of the leases with their keys and claims, by the weights of {@link LeaseView}

@@ -32,26 +32,11 @@ final class MetaBytes {
 
   static final byte[] HEAD_ROW = "head".getBytes(StandardCharsets.US_ASCII);
 
-  /** The newest format that this program reads. It is written from feature level 0.10 on. */
+  /** The newest format that this program reads. */
   static final int FORMAT = 13;
 
-  /** The format at feature level 0.9. It has the same rows, but version 0.9 can read its head. */
-  static final int FORMAT_0_9 = 12;
-
-  /** The format at feature level 0.8. It has the same rows, but version 0.8 can read its head. */
-  static final int FORMAT_0_8 = 11;
-
-  /** The format at feature level 0.7, which has no pages of superseded versions. */
-  static final int FORMAT_0_7 = 10;
-
-  /** The format at feature level 0.4, which has no pools. */
-  static final int FORMAT_0_4 = 9;
-
-  /** The format at feature level 0.3. It has the same rows, but version 0.3 can read its head. */
-  static final int FORMAT_0_3 = 8;
-
-  /** The format that is written at lower feature levels, so that version 0.2 can still read it. */
-  static final int FORMAT_0_2 = 6;
+  /** The oldest format that it writes. The head has no settings but the level. */
+  static final int FORMAT_OLDEST = 6;
 
   private static final int OWNER_BYTES = Integer.BYTES + 2 * Long.BYTES;
   private static final int HEAD_BYTES_MIN = 17 * Long.BYTES + 3 * Digest.BYTES + Integer.BYTES;
@@ -66,15 +51,15 @@ final class MetaBytes {
         .array();
   }
 
-  /** The format of a state at {@code level}. */
+  /** The format of a state at {@code level}. Every version that supports the level reads it. */
   static int formatAt(FeatureLevel level) {
     return switch (level) {
-      case V0_1, V0_2 -> FORMAT_0_2;
-      case V0_3 -> FORMAT_0_3;
-      case V0_4 -> FORMAT_0_4;
-      case V0_7 -> FORMAT_0_7;
-      case V0_8 -> FORMAT_0_8;
-      case V0_9 -> FORMAT_0_9;
+      case V0_1, V0_2 -> FORMAT_OLDEST;
+      case V0_3 -> 8;
+      case V0_4 -> 9;
+      case V0_7 -> 10;
+      case V0_8 -> 11;
+      case V0_9 -> 12;
       case V0_10 -> FORMAT;
     };
   }
@@ -136,7 +121,7 @@ final class MetaBytes {
 
   private static byte[] encode(StoreSettings settings, WallTimes times) {
     byte level = (byte) settings.level().number();
-    if (formatAt(settings.level()) == FORMAT_0_2) {
+    if (formatAt(settings.level()) == FORMAT_OLDEST) {
       return new byte[] {level};
     }
     ByteBuffer bytes = ByteBuffer.allocate(2 + (6 + times.setbacks().size()) * Long.BYTES);
@@ -213,7 +198,7 @@ final class MetaBytes {
       return StoreSettings.INITIAL;
     }
     FeatureLevel level = FeatureLevel.of(buffer.get());
-    return formatAt(level) == FORMAT_0_2
+    return formatAt(level) == FORMAT_OLDEST
         ? new StoreSettings(level, StoreSettings.AUTOMATIC_QUOTA)
         : new StoreSettings(
             level,

@@ -57,7 +57,7 @@ final class StateDirectory {
    * would misread. Format 8 follows with the feature level.
    */
   static void raiseFormat(RocksDatabase database, StateOwner owner) {
-    if (MetaBytes.format(required(database, MetaBytes.OWNER_ROW)) >= MetaBytes.FORMAT_0_2) {
+    if (MetaBytes.format(required(database, MetaBytes.OWNER_ROW)) >= MetaBytes.FORMAT_OLDEST) {
       return;
     }
     byte[] listed = database.get(StateFamily.META, MetaBytes.GENERATIONS_ROW);

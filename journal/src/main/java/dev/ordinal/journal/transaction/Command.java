@@ -108,8 +108,8 @@ public sealed interface Command {
    *
    * @param lease chosen by the client at random
    * @param ttlMillis how long it lives after its last renewal, in replicated time
-   * @param onlyIfNew leaves an existing lease as it is, as etcd does; from feature level 0.3 on.
-   *     From level 0.4 on, such a lease may also last as long as in etcd
+   * @param onlyIfNew leaves an existing lease as it is, as etcd does. Such a lease may also last as
+   *     long as in etcd
    */
   record GrantLease(long lease, long ttlMillis, boolean onlyIfNew) implements Command {
     public GrantLease {

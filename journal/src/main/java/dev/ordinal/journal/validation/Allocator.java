@@ -5,7 +5,6 @@ import dev.ordinal.journal.outcome.Refusal;
 import dev.ordinal.journal.pool.Amounts;
 import dev.ordinal.journal.pool.ResourcePool;
 import dev.ordinal.journal.record.Allocation;
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Demand;
 import dev.ordinal.journal.transaction.Key;
 import java.util.ArrayList;
@@ -34,8 +33,8 @@ final class Allocator {
   private static final List<Pass> FORCED = List.of(Pass.FIT, Pass.CREDIT, Pass.FORCE);
   private static final List<Pass> RESERVING = List.of(Pass.RESERVE_IF_FREE, Pass.RESERVE);
   private static final List<Pass> EXCLUSIVE = List.of(Pass.NAME);
-  private static final List<Pass> ORDINARY_BELOW_0_9 = List.of(Pass.FIT_OR_CREDIT);
-  private static final List<Pass> FORCED_BELOW_0_9 = List.of(Pass.FIT_OR_CREDIT, Pass.FORCE);
+  private static final List<Pass> ORDINARY_IN_ONE_PASS = List.of(Pass.FIT_OR_CREDIT);
+  private static final List<Pass> FORCED_IN_ONE_PASS = List.of(Pass.FIT_OR_CREDIT, Pass.FORCE);
 
   private final CurrentState present;
   private final WriteSet writes;
@@ -130,10 +129,10 @@ final class Allocator {
   }
 
   private List<Pass> passesOf(Demand.Kind kind) {
-    boolean prefersFit = present.level().isAtLeast(FeatureLevel.V0_9);
+    boolean prefersFit = !present.rules().takesFirstAdmittingPool();
     return switch (kind) {
-      case ORDINARY -> prefersFit ? ORDINARY : ORDINARY_BELOW_0_9;
-      case FORCED -> prefersFit ? FORCED : FORCED_BELOW_0_9;
+      case ORDINARY -> prefersFit ? ORDINARY : ORDINARY_IN_ONE_PASS;
+      case FORCED -> prefersFit ? FORCED : FORCED_IN_ONE_PASS;
       case RESERVING -> RESERVING;
       case EXCLUSIVE -> EXCLUSIVE;
     };

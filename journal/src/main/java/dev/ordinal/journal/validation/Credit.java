@@ -4,7 +4,7 @@ import dev.ordinal.journal.pool.Amounts;
 import dev.ordinal.journal.pool.ResourcePool;
 import dev.ordinal.journal.record.Allocation;
 import dev.ordinal.journal.record.KeyState;
-import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.settings.ReplayRules;
 import dev.ordinal.journal.transaction.Key;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,17 +17,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * What one row may take of a closed or overcommitted pool, because that leaves the pool no fuller.
  *
- * <p>Its <em>own</em> credit is what the row has freed. From feature level 0.9 on, there is also
- * the <em>shared</em> credit: what the whole alternative has freed. A freed reservation gives
- * neither, because its capacity may never have been free.
+ * <p>Its <em>own</em> credit is what the row has freed. There is also the <em>shared</em> credit:
+ * what the whole alternative has freed. A freed reservation gives neither, because its capacity may
+ * never have been free.
  */
 final class Credit {
-  private final Rules rules;
+  private final Terms terms;
   private final WriteSet writes;
   private final PoolWrites pools;
   private final List<Allocation> freed;
 
-  /** Below feature level 0.8, each freed allocation can renew one in a closed pool. */
+  /** The freed allocations that {@link #renewOne} has not used yet. */
   private @Nullable List<Allocation> renewable;
 
   /** By pool, the answers of {@link #beyond} since the row's last allocation. */
@@ -43,10 +43,10 @@ final class Credit {
    * @param forces whether it has a forced demand. That would take what is freed a second time, as
    *     when a preempted task is charged again until it has stopped
    */
-  record Rules(FeatureLevel level, boolean isPostponed, boolean forces) {}
+  record Terms(ReplayRules rules, boolean isPostponed, boolean forces) {}
 
-  Credit(Rules rules, WriteSet writes, PoolWrites pools, List<Allocation> freed) {
-    this.rules = rules;
+  Credit(Terms terms, WriteSet writes, PoolWrites pools, List<Allocation> freed) {
+    this.terms = terms;
     this.writes = writes;
     this.pools = pools;
     this.freed = freed;
@@ -59,7 +59,7 @@ final class Credit {
    * @param made the row's new allocations so far
    */
   boolean admits(Key key, ResourcePool pool, Amounts amounts, List<Allocation> made) {
-    if (!rules.level.isAtLeast(FeatureLevel.V0_8)) {
+    if (terms.rules.renewsWholeAllocationsOnly()) {
       return pool.shortageOf(amounts) == null && renewOne(key, amounts);
     }
     if (amounts.dimensions() == 0) {
@@ -110,7 +110,7 @@ final class Credit {
   }
 
   private long combined(long own, long shared, boolean isShared) {
-    if (rules.isPostponed) {
+    if (terms.isPostponed) {
       return isShared ? shared : Math.min(own, shared);
     }
     return isShared ? Math.max(own, shared) : own;
@@ -123,8 +123,8 @@ final class Credit {
    * turn.
    */
   private boolean isShared(Key key, ResourcePool pool) {
-    return rules.level.isAtLeast(FeatureLevel.V0_9)
-        && !rules.forces
+    return !terms.rules.creditsOwnRowOnly()
+        && !terms.forces
         && (!pool.status().isReserved() || pools.isLeftByWaitingRow(key));
   }
 

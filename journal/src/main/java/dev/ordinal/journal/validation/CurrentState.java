@@ -1,7 +1,7 @@
 package dev.ordinal.journal.validation;
 
 import dev.ordinal.journal.record.VersionHeader;
-import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.settings.ReplayRules;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Value;
@@ -21,11 +21,8 @@ public interface CurrentState {
   /** The first {@code max} existing keys of {@code range}, ascending. */
   List<Key> existing(KeyRange range, int max);
 
-  /**
-   * The first {@code max} rows of {@code range} that hold {@code pool}, from feature level 0.8 on.
-   */
+  /** The first {@code max} rows of {@code range} that hold {@code pool}. */
   List<Key> holders(Key pool, KeyRange range, int max);
 
-  /** The level whose rules are in force. */
-  FeatureLevel level();
+  ReplayRules rules();
 }

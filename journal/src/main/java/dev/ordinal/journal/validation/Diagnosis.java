@@ -10,7 +10,6 @@ import dev.ordinal.journal.pool.Shortage;
 import dev.ordinal.journal.record.Allocation;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.VersionHeader;
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Demand;
 import dev.ordinal.journal.transaction.Key;
 import java.util.List;
@@ -44,7 +43,7 @@ final class Diagnosis {
 
   /** {@code failed} are the candidates that the demand {@code index} of {@code row} did not get. */
   Refusal explain(Key row, int index, List<Write> failed) {
-    if (!present.level().isAtLeast(FeatureLevel.V0_8)) {
+    if (present.rules().omitsRefusalDetails()) {
       return refusalOf(failed.getFirst());
     }
     Candidates all = Candidates.NONE;
@@ -61,7 +60,7 @@ final class Diagnosis {
   }
 
   private boolean hasDetails() {
-    return present.level().isAtLeast(FeatureLevel.V0_9);
+    return !present.rules().omitsCapacityDetails();
   }
 
   /** Null if the candidate is not a pool, or if the demand is for a name. */

@@ -2,7 +2,7 @@ package dev.ordinal.journal.validation;
 
 import dev.ordinal.journal.outcome.PoolProblem;
 import dev.ordinal.journal.outcome.Refusal;
-import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.settings.ReplayRules;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.journal.transaction.Tenure;
@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * Enforces the limit on the allocations of a lease. It counts the net change, and checks at the end
  * of an alternative, so the rows of a full lease can be replaced.
  *
- * <p>Below feature level 0.8 it counts only additions, checks each write, and treats all rows with
- * a time to live as one lease.
+ * <p>Under {@link ReplayRules#countsOnlyAddedAllocations} it checks each write, and treats all rows
+ * with a time to live as one lease.
  */
 final class LeaseAllocations {
   /** Stands for the leases that the transaction makes for a time to live. */
@@ -34,7 +34,7 @@ final class LeaseAllocations {
 
   LeaseAllocations(CurrentState present) {
     this.present = present;
-    this.countsNet = present.level().isAtLeast(FeatureLevel.V0_8);
+    this.countsNet = !present.rules().countsOnlyAddedAllocations();
   }
 
   /** Counts a write that enters the draft with {@code sign} 1, and one that leaves it with -1. */

@@ -101,8 +101,8 @@ final class RowWrites {
       freed = freed.stream().filter(each -> replaced.contains(each.pool())).toList();
     }
     pools.free(freed);
-    Credit.Rules rules = new Credit.Rules(present.level(), postponed != null, forces);
-    Credit credit = new Credit(rules, writes, pools, freed);
+    Credit.Terms terms = new Credit.Terms(present.rules(), postponed != null, forces);
+    Credit credit = new Credit(terms, writes, pools, freed);
     return new Allocator(
         present, writes, pools, credit, new Allocator.Request(last.key(), demands, kept));
   }

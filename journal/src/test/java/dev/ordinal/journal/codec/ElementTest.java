@@ -17,7 +17,6 @@ import dev.ordinal.journal.transaction.Mode;
 import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Origin;
 import dev.ordinal.journal.transaction.Policy;
-import dev.ordinal.journal.transaction.PoolLevels;
 import dev.ordinal.journal.transaction.ReadKey;
 import dev.ordinal.journal.transaction.ReadRange;
 import dev.ordinal.journal.transaction.Snapshot;
@@ -101,7 +100,7 @@ final class ElementTest {
   /** The last put has the demands that are left over, so the operations stay within their limit. */
   private static List<Operation> putsWithDemands(int count) {
     Demand demand = new Demand(ONE, List.of(KEY));
-    int each = PoolLevels.EARLY_ALLOCATIONS_MAX;
+    int each = 4;
     List<Operation> puts =
         new ArrayList<>(
             Collections.nCopies(count / each - 1, put(Collections.nCopies(each, demand))));

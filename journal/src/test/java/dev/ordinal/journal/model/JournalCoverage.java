@@ -121,9 +121,6 @@ public final class JournalCoverage {
     Set<String> missing =
         new TreeSet<>(
             List.of(
-                "a resource pool needs feature level 0.7",
-                "an operation of this transaction needs feature level 0.8",
-                "a reservation, an exclusive name or a partial move needs feature level 0.9",
                 "RESERVATION ended",
                 "NAME ended",
                 "renewed in an overcommitted pool",

@@ -278,16 +278,6 @@ public final class ModelJournal {
   }
 
   private Outcome submit(long slot, Transaction transaction) {
-    if (!level.isAtLeast(FeatureLevel.V0_9) && transaction.hasOperation(ModelPools::needsLevel09)) {
-      return new Outcome.Malformed(
-          "a reservation, an exclusive name or a partial move needs feature level 0.9");
-    }
-    if (!level.isAtLeast(FeatureLevel.V0_8) && transaction.hasOperation(ModelPools::needsLevel08)) {
-      return new Outcome.Malformed("an operation of this transaction needs feature level 0.8");
-    }
-    if (!level.isAtLeast(FeatureLevel.V0_7) && transaction.hasOperation(ModelPools::isNamedBy)) {
-      return new Outcome.Malformed("a resource pool needs feature level 0.7");
-    }
     long slotBytes =
         LongStream.rangeClosed(orderBeforeSlot + 1, lastOrder()).map(this::bytesOf).sum();
     if (level.isAtLeast(FeatureLevel.V0_3)
@@ -295,9 +285,6 @@ public final class ModelJournal {
         && (transaction.hasOperation(ModelJournal::readsMuch)
             || transaction.steps().stream().anyMatch(ModelJournal::readsMuch))) {
       return new Outcome.SlotFull();
-    }
-    if (!level.isAtLeast(FeatureLevel.V0_3) && !transaction.steps().isEmpty()) {
-      return new Outcome.Malformed("a conditional transaction needs feature level 0.3");
     }
     Outcome previous = sessions.previous(transaction.origin());
     Outcome known = sessions.known(slot, transaction.origin());

@@ -10,15 +10,12 @@ import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Demand;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
-import dev.ordinal.journal.transaction.Operation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -38,32 +35,6 @@ final class ModelPools {
     this.level = level;
     this.rows = rows;
     this.writer = writer;
-  }
-
-  static boolean isNamedBy(Operation operation) {
-    return operation instanceof Operation.CreatePool
-        || operation instanceof Operation.ChangePool
-        || (operation instanceof Operation.Put put && put.demands() != null);
-  }
-
-  static boolean needsLevel09(Operation operation) {
-    List<Demand> demands = Objects.requireNonNullElse(operation.demands(), List.of());
-    return (operation instanceof Operation.Reallocate move && move.replaced() != null)
-        || demands.stream()
-            .map(Demand::kind)
-            .anyMatch(Set.of(Demand.Kind.RESERVING, Demand.Kind.EXCLUSIVE)::contains);
-  }
-
-  static boolean needsLevel08(Operation operation) {
-    if (operation instanceof Operation.Put(_, _, _, _, var demands) && demands != null) {
-      return demands.size() > 4
-          || demands.stream()
-              .anyMatch(each -> each.kind() == Demand.Kind.FORCED || each.distinct() > 1);
-    }
-    return operation instanceof Operation.SetCapacity
-        || operation instanceof Operation.UpdateValue
-        || operation instanceof Operation.Reallocate
-        || operation instanceof Operation.DeleteHolders;
   }
 
   @Nullable Refusal create(Key key, Amounts capacity) {

@@ -112,16 +112,12 @@ public final class RandomCommands {
       return new Command.Configure(new SettingsChange.RaiseLevel(upgradeTo));
     }
     RandomPools pools = groups.pools();
-    if (pools != null && made >= level08At - 3) {
-      pools.useLevel08(); // A few operations come too early.
-    }
     if (pools != null && made == level08At) {
+      pools.useLevel08();
       return new Command.Configure(new SettingsChange.RaiseLevel(FeatureLevel.V0_8));
     }
-    if (pools != null && made >= level09At - 3) {
-      pools.useLevel09();
-    }
     if (pools != null && made == level09At) {
+      pools.useLevel09();
       return new Command.Configure(new SettingsChange.RaiseLevel(FeatureLevel.V0_9));
     }
     if (!repeatable.isEmpty() && random.nextDouble() < repeatRate) {
@@ -228,7 +224,7 @@ public final class RandomCommands {
     if (pools != null && made > upgradeAt && random.nextBoolean()) {
       return pools.transaction();
     }
-    if (random.nextInt(100) < (made > upgradeAt ? 50 : 1)) {
+    if (random.nextInt(100) < (made > upgradeAt ? 50 : 0)) {
       return Transaction.conditional(steps.next(lastOrder)).from(origin);
     }
     int count = 1 + (random.nextBoolean() ? 0 : random.nextInt(4));

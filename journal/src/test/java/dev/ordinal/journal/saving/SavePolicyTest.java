@@ -7,6 +7,7 @@ import dev.ordinal.journal.saving.SavePolicy.Trigger;
 import dev.ordinal.journal.saving.SavePolicy.Unflushed;
 import dev.ordinal.journal.saving.SavePolicy.Unsaved;
 import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.settings.ReplayRules;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.stream.Collectors;
@@ -44,9 +45,9 @@ class SavePolicyTest {
 
   @Test
   void onlyALargeCheckpointWritesPagesAndOnlyOnceAllReplicasCanReadThem() {
-    assertThat(POLICY.writesPages(FeatureLevel.V0_8, 150)).isTrue();
-    assertThat(POLICY.writesPages(FeatureLevel.V0_8, 149)).isFalse();
-    assertThat(POLICY.writesPages(FeatureLevel.V0_7, 1_200)).isFalse();
+    assertThat(POLICY.writesPages(new ReplayRules(FeatureLevel.V0_8), 150)).isTrue();
+    assertThat(POLICY.writesPages(new ReplayRules(FeatureLevel.V0_8), 149)).isFalse();
+    assertThat(POLICY.writesPages(new ReplayRules(FeatureLevel.V0_7), 1_200)).isFalse();
   }
 
   @Test

@@ -109,14 +109,6 @@ final class ConditionalsTest {
   }
 
   @Test
-  void belowTheLevelWhatOlderReplicasCannotReadHasNoEffect() {
-    Command large = Commands.submit(new Operation.Put(A, LARGEST, true));
-    assertThat(evaluate(put("a"))).isInstanceOf(Outcome.Malformed.class);
-    assertThat(apply(large)).isInstanceOf(Outcome.Malformed.class);
-    assertThat(apply(UPGRADE, large)).isInstanceOf(Outcome.Committed.class);
-  }
-
-  @Test
   void aRangeIsReadUpToItsBoundOrItsFirstKeyThatFails() {
     int keysMax = Capacity.STANDARD.deletedKeysMax();
     apply(UPGRADE, putJobs(0, keysMax, Value.of("done")));

@@ -9,6 +9,7 @@ import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.settings.SettingsChange;
+import dev.ordinal.journal.settings.StoreSettings;
 import dev.ordinal.journal.store.MemoryStateStore;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
@@ -79,7 +80,7 @@ class HeapBoundsIT {
   void aLargeStoreTakesMoreLeasedKeysFromTheLevelOn() {
     Leases leases = largeLeases();
     assertThat(leases.room().keys()).isEqualTo(200_000);
-    leases.useNewBounds(LeaseBounds.LARGE.bytesMax());
+    leases.boundBytes(LeaseBounds.LARGE.bytesMax());
     assertThat(leases.room().keys()).isEqualTo(1_250_000);
   }
 
@@ -87,7 +88,7 @@ class HeapBoundsIT {
   @Test
   void aLargeStoreHoldsAMillionLeasedKeysAndEndsThem() {
     Leases leases = largeLeases();
-    leases.useNewBounds(LeaseBounds.LARGE.bytesMax());
+    leases.boundBytes(LeaseBounds.LARGE.bytesMax());
     String prefix = "/registry/events/" + "n".repeat(70);
     for (int lease = 1; lease <= 1_000; lease++) {
       leases.begin();
@@ -110,7 +111,7 @@ class HeapBoundsIT {
             leases,
             new RangeCache(),
             new PoolCache(PoolCache.BYTES_MAX),
-            () -> FeatureLevel.NEWEST);
+            StoreSettings.NEWEST::rules);
     for (int tick = 0; tick < 250; tick++) {
       leases.begin();
       assertThat(leases.expire(1_001, present).isEmpty()).isFalse();

@@ -44,7 +44,7 @@ final class LeaseMutantsTest {
 
   @Test
   void keysThatOutliveTheirLeaseAreCaught() {
-    assertBreaks(Check.LEASED_KEYS, 41, inOperations(LeaseMutantsTest::withoutLease));
+    assertBreaks(Check.LEASED_KEYS, 48, inOperations(LeaseMutantsTest::withoutLease));
   }
 
   @Test

@@ -28,7 +28,6 @@ import dev.ordinal.journal.transaction.Mode;
 import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Origin;
 import dev.ordinal.journal.transaction.Policy;
-import dev.ordinal.journal.transaction.PoolLevels;
 import dev.ordinal.journal.transaction.Step;
 import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.transaction.Transaction;
@@ -41,7 +40,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -54,34 +52,18 @@ final class PoolLimitsTest {
   private static final Tenure FIRST = new Tenure.Leased(1);
   private static final Tenure SECOND = new Tenure.Leased(2);
 
+  private static final int ROW_ALLOCATIONS = 4;
+
   /** So many rows with all their demands fill a lease. */
-  private static final int LEASE_ROWS =
-      Limits.LEASE_ALLOCATIONS_MAX / PoolLevels.EARLY_ALLOCATIONS_MAX;
+  private static final int LEASE_ROWS = Limits.LEASE_ALLOCATIONS_MAX / ROW_ALLOCATIONS;
 
   /** An allocation of {@link #ONE} of this pool has 256 bytes. */
   private static final Key LONG_POOL = Key.of("p".repeat(253));
 
   /** The allocations of so many rows on that pool fill a transaction. */
-  private static final int FULL_ROWS =
-      Limits.POOL_WRITE_BYTES_MAX / (256 * PoolLevels.EARLY_ALLOCATIONS_MAX);
+  private static final int FULL_ROWS = Limits.POOL_WRITE_BYTES_MAX / (256 * ROW_ALLOCATIONS);
 
   private final PoolStore store = new PoolStore();
-
-  @ParameterizedTest
-  @EnumSource(names = {"V0_2", "V0_3", "V0_4"})
-  void poolsBeginAtTheCommandThatRaisesTheLevel(FeatureLevel earlier) {
-    Command create = Commands.submit(create(POOL));
-    Command allocate = allocate(0, 1, POOL, Tenure.FOREVER);
-    Command free = Commands.submit(allocation(0, Tenure.FOREVER, List.of()));
-    Command close = conditional(new Operation.ChangePool(POOL, null, true, true));
-    store.apply(raise(earlier));
-
-    assertThat(store.apply(create, allocate, free, close))
-        .containsOnly(new Outcome.Malformed("a resource pool needs feature level 0.7"));
-
-    store.apply(raise(FeatureLevel.V0_7), create, allocate, free, close);
-    assertThat(store.view().head().order().order()).isEqualTo(4);
-  }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
@@ -146,10 +128,10 @@ final class PoolLimitsTest {
   void theEndOfAFullLeaseOnTheLargestPoolsKeepsToTheLimitOfATransaction() {
     Amounts most =
         Amounts.of(
-            IntStream.range(0, PoolLevels.EARLY_DIMENSIONS_MAX)
+            IntStream.range(0, 16)
                 .mapToObj(i -> i + "=" + Long.MAX_VALUE)
                 .collect(Collectors.joining(" ")));
-    Key key = Key.of("p".repeat(PoolLevels.EARLY_POOL_BYTES_MAX - most.text().length));
+    Key key = Key.of("p".repeat(480 - most.text().length));
     KeyState largest =
         new KeyState.Pool(
             ResourcePool.of(most, most, Long.MAX_VALUE, new PoolStatus(true, false, Amounts.NONE)));
@@ -245,8 +227,8 @@ final class PoolLimitsTest {
         new Command.Submit(
             new Transaction(Origin.NONE, null, Mode.KEYS, Policy.INCREMENTAL, groups, List.of())));
 
-    assertThat(store.allocationsOf(POOL)).isEqualTo(499L * PoolLevels.EARLY_ALLOCATIONS_MAX);
-    assertThat(store.allocationsOf(LONG_POOL)).isEqualTo(9L * PoolLevels.EARLY_ALLOCATIONS_MAX);
+    assertThat(store.allocationsOf(POOL)).isEqualTo(499L * ROW_ALLOCATIONS);
+    assertThat(store.allocationsOf(LONG_POOL)).isEqualTo(9L * ROW_ALLOCATIONS);
   }
 
   @Test
@@ -318,8 +300,7 @@ final class PoolLimitsTest {
 
   /** Each row gets as many allocations as it may have. */
   private static Command allocate(int from, int until, Key pool, Tenure tenure) {
-    return each(
-        from, until, i -> allocation(i, tenure, demands(PoolLevels.EARLY_ALLOCATIONS_MAX, pool)));
+    return each(from, until, i -> allocation(i, tenure, demands(ROW_ALLOCATIONS, pool)));
   }
 
   private static Command rewrite(int until) {

@@ -32,24 +32,24 @@ final class PoolMutantsTest {
 
   @Test
   void anAllocationThatIsNeverFreedIsCaught() {
-    SEARCH.assertBreaks(Check.POOLS, 8, runs(_ -> List.of(), _ -> List.of()));
+    SEARCH.assertBreaks(Check.POOLS, 13, runs(_ -> List.of(), _ -> List.of()));
   }
 
   @Test
   void anAllocationThatIsLostInASnapshotIsCaught() {
-    SEARCH.assertBreaks(Check.POOLS, 8, runs(_ -> List.of(), RIGHT));
+    SEARCH.assertBreaks(Check.POOLS, 13, runs(_ -> List.of(), RIGHT));
   }
 
   @Test
   void aReservationThatIsReadAsAnOrdinaryAllocationIsCaught() {
-    SEARCH.assertBreaks(Check.POOLS, 56, runs(asOrdinary(Allocation.Kind.RESERVATION), RIGHT));
+    SEARCH.assertBreaks(Check.POOLS, 134, runs(asOrdinary(Allocation.Kind.RESERVATION), RIGHT));
   }
 
   @Test
   void aNameThatOutlivesItsHolderIsCaught() {
     UnaryOperator<List<Allocation>> unnamed = asOrdinary(Allocation.Kind.NAME);
 
-    SEARCH.assertBreaks(Check.POOLS, 3, runs(unnamed, unnamed));
+    SEARCH.assertBreaks(Check.POOLS, 13, runs(unnamed, unnamed));
   }
 
   @Test
@@ -63,7 +63,7 @@ final class PoolMutantsTest {
                 ? new Operation.Reallocate(key, demands, KeyRange.EVERYTHING, blind)
                 : each;
 
-    SEARCH.assertBreaks(Check.POOLS, 149, hearing(all -> all.stream().map(whole).toList()));
+    SEARCH.assertBreaks(Check.POOLS, 176, hearing(all -> all.stream().map(whole).toList()));
   }
 
   @Test

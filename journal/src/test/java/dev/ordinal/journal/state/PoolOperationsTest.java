@@ -76,25 +76,6 @@ final class PoolOperationsTest {
   }
 
   @Test
-  void whatRelease07CouldNotDecodeWaitsForTheLevel() {
-    PoolStore early = new PoolStore();
-    early.apply(raise(FeatureLevel.V0_7));
-
-    assertThat(
-            List.of(
-                create(NODE, dimensions(17, 1)),
-                create(NODE, dimensions(17, 0)),
-                create(Key.of("p".repeat(478)), "n=1"),
-                place(0, demand(dimensions(17, 0), NODE)),
-                holding(0, LEASED, 5)))
-        .allSatisfy(each ->
-            assertThat(early.apply(submit(each)))
-                .singleElement()
-                .asString()
-                .contains("needs feature level 0.8"));
-  }
-
-  @Test
   void aPoolCannotGrowBeyondItsLimits() {
     Key wide = Key.of("wide");
     commit(create(wide, dimensions(Amounts.DIMENSIONS_MAX, 1)), create(largePool(0), "n=1"));

@@ -31,7 +31,6 @@ import dev.ordinal.journal.transaction.Bounds;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Label;
-import dev.ordinal.journal.transaction.PoolLevels;
 import dev.ordinal.journal.transaction.Value;
 import dev.ordinal.journal.validation.Horizon;
 import java.util.ArrayList;
@@ -239,10 +238,8 @@ final class RandomSlots {
   /** Some make their row too long for the {@link VersionIndex}. */
   private List<Allocation> allocations() {
     List<Allocation> allocations = new ArrayList<>();
-    for (int i = hasPools() ? random.nextInt(PoolLevels.EARLY_ALLOCATIONS_MAX + 1) : 0;
-        i > 0;
-        i--) {
-      Key pool = random.nextBoolean() ? key() : Key.of("p".repeat(PoolLevels.EARLY_POOL_BYTES_MAX));
+    for (int i = hasPools() ? random.nextInt(5) : 0; i > 0; i--) {
+      Key pool = random.nextBoolean() ? key() : Key.of("p".repeat(480));
       allocations.add(new Allocation(pool, amounts()));
     }
     return allocations;
@@ -250,7 +247,7 @@ final class RandomSlots {
 
   private Amounts amounts() {
     return Amounts.of(
-        IntStream.range(0, random.nextInt(PoolLevels.EARLY_DIMENSIONS_MAX + 1))
+        IntStream.range(0, random.nextInt(17))
             .mapToObj(name -> name + "=" + random.nextLong(Long.MAX_VALUE))
             .collect(Collectors.joining(" ")));
   }

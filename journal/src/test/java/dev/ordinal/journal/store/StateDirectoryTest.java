@@ -93,7 +93,8 @@ class StateDirectoryTest {
   void aStateOfAnOlderFormatIsOfThePresentOneOnceItWasOpen() throws RocksDBException {
     Path dir = formatted();
     byte[] present = MetaBytes.encode(RandomSlots.OWNER, FeatureLevel.V0_1);
-    rewriteOwner(dir, ByteBuffer.wrap(present.clone()).putInt(0, MetaBytes.FORMAT_0_2 - 1).array());
+    rewriteOwner(
+        dir, ByteBuffer.wrap(present.clone()).putInt(0, MetaBytes.FORMAT_OLDEST - 1).array());
     open(dir, RandomSlots.OWNER).close();
 
     try (StateDatabase database = RocksDatabase.view(dir, StateMemory.SMALL)) {

@@ -7,7 +7,6 @@ import dev.ordinal.journal.record.Allocation;
 import dev.ordinal.journal.record.KeyAge;
 import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.transaction.Key;
-import dev.ordinal.journal.transaction.PoolLevels;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collections;
@@ -109,8 +108,7 @@ class VersionIndexTest {
   }
 
   private byte[] allocated(int count) {
-    Allocation longest =
-        new Allocation(Key.of("p".repeat(PoolLevels.EARLY_POOL_BYTES_MAX)), Amounts.of(""));
+    Allocation longest = new Allocation(Key.of("p".repeat(480)), Amounts.of(""));
     return ReferenceBytes.encode(
         new VersionHeader(++order, KeyAge.first(1), 0, 0, Collections.nCopies(count, longest)), 0);
   }

@@ -19,7 +19,6 @@ import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.journal.retention.Retention;
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.local.Ports;
 import dev.ordinal.proto.backup.v1.BackupGrpc;
@@ -146,9 +145,6 @@ class FollowingIT {
     try (TestCluster store = TestCluster.start(folder.resolve("store"), 1);
         OrdinalClient client =
             OrdinalClient.builder(store.addresses()).commitTimeout(Duration.ofMinutes(1)).build()) {
-      await()
-          .until(() ->
-              store.server(1).replica().journal().head().settings().level() == FeatureLevel.NEWEST);
       Lease lease = client.lease(Duration.ofHours(1));
       for (int keys = 0; keys < Limits.BULK_KEYS_MAX; keys += 1_024) {
         Transaction.Builder puts = Transaction.blind();

@@ -1,7 +1,6 @@
 package dev.ordinal.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Demand;
@@ -14,7 +13,6 @@ import dev.ordinal.client.Snapshot;
 import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.server.testing.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -96,8 +94,6 @@ class PoolRestoreIT {
   private static long save(Path data, Path backup, Transaction... steps) {
     try (TestCluster store = TestCluster.start(data, 1);
         OrdinalClient client = OrdinalClient.connect(store.addresses())) {
-      var journal = store.server(1).replica().journal();
-      await().until(() -> journal.head().settings().level() == FeatureLevel.NEWEST);
       long order = 0;
       for (Transaction step : steps) {
         order = client.commit(step).orThrow().order().value();

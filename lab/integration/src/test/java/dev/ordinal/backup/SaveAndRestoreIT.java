@@ -334,7 +334,7 @@ class SaveAndRestoreIT {
     assertThat(rowsAt(copy, last - 1)).isEqualTo(rowsAt(last - 1));
   }
 
-  /** A port for peers does not know the calls, as a replica of version 0.2 does not. */
+  /** A port for peers does not know the calls. */
   @Test
   void aReplicaThatCannotSendABaseIsSkipped() {
     String addresses = store.addresses().getFirst() + "," + store.members().member(1).peers();

@@ -1,10 +1,8 @@
 package dev.ordinal.server.access;
 
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Value;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +18,6 @@ import java.util.function.Predicate;
  * @param add the rules to add, with the value of each row
  */
 public record RuleChange(Map<Rule, String> before, Map<Rule, String> add, Set<Rule> remove) {
-  /** Version 0.2 takes no longer identity from a certificate or token. */
-  private static final int V0_2_IDENTITY_LENGTH_MAX = 64;
 
   /** The rules after the change. */
   public Map<Rule, String> after() {
@@ -75,24 +71,5 @@ public record RuleChange(Map<Rule, String> before, Map<Rule, String> add, Set<Ru
       }
     });
     return writes;
-  }
-
-  /** The level from which all replicas understand {@code rules}. */
-  public static FeatureLevel levelOf(Collection<Rule> rules) {
-    if (rules.stream()
-        .anyMatch(rule -> rule instanceof Rule.Grant grant && grant.right() == Right.ALLOCATE)) {
-      return FeatureLevel.V0_8;
-    }
-    return rules.stream().allMatch(RuleChange::isKnownToV02)
-        ? FeatureLevel.V0_2
-        : FeatureLevel.V0_3;
-  }
-
-  private static boolean isKnownToV02(Rule rule) {
-    return switch (rule) {
-      case Rule.Enforced _, Rule.Grant _ -> true;
-      case Rule.Member(_, String identity) -> identity.length() <= V0_2_IDENTITY_LENGTH_MAX;
-      case Rule.Signer signer -> !signer.hasIssuer() && Names.isRole(signer.name());
-    };
   }
 }

@@ -2,7 +2,6 @@ package dev.ordinal.server.auth;
 
 import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.outcome.Outcome;
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.LeaseBounds;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
@@ -26,7 +25,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,22 +36,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Authorizer {
   private final Journal journal;
-  private final Function<FeatureLevel, List<Integer>> nodesLacking;
   private final Owners owners;
   private final IdentityQuotas shares;
   private final Map<AuthorizedCall, IdentityQuotas.Reservation> calls = new ConcurrentHashMap<>();
   private volatile AccessPolicy policy;
   private volatile boolean rulesExpected;
 
-  /**
-   * Must be created before anything is applied to {@code journal}.
-   *
-   * @param nodesLacking the nodes that keep the store below a feature level
-   */
-  public Authorizer(
-      Journal journal, Function<FeatureLevel, List<Integer>> nodesLacking, ShareSettings settings) {
+  /** Must be created before anything is applied to {@code journal}. */
+  public Authorizer(Journal journal, ShareSettings settings) {
     this.journal = journal;
-    this.nodesLacking = nodesLacking;
     this.owners = new Owners(journal);
     this.shares =
         new IdentityQuotas(
@@ -88,11 +79,6 @@ public final class Authorizer {
    */
   public boolean hasRules() {
     return !policy.isEmpty();
-  }
-
-  /** The nodes for which a rule that needs {@code level} has to wait. */
-  public List<Integer> heldUpBy(FeatureLevel level) {
-    return nodesLacking.apply(level);
   }
 
   public void expectRules(boolean expected) {

@@ -14,7 +14,6 @@ import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.jwk.OctetKeyPair;
 import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jwt.SignedJWT;
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.server.access.Names;
 import java.text.ParseException;
 import java.util.List;
@@ -96,11 +95,6 @@ public final class SigningKey {
         .filter(name -> named == null || named.getName().equals(name))
         .sorted()
         .toList();
-  }
-
-  /** The level from which all replicas can use it. Version 0.2 knows only RSA and EC. */
-  public FeatureLevel level() {
-    return jwk instanceof RSAKey || jwk instanceof ECKey ? FeatureLevel.V0_2 : FeatureLevel.V0_3;
   }
 
   /** Whether this key made the signature of {@code token}. */

@@ -177,7 +177,7 @@ final class BackupReplay implements BackupSink {
   private Interlude.Settings changed(ReplicatedSettings message) {
     Interlude.Settings sent = settings(message);
     Interlude.Settings rest = message.hasRetention() ? sent : settings;
-    FeatureLevel level = sent.level().isAtLeast(settings.level()) ? sent.level() : settings.level();
+    FeatureLevel level = sent.level().max(settings.level());
     return new Interlude.Settings(level, rest.quotaBytes(), rest.retention());
   }
 

@@ -9,7 +9,6 @@ import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.read.SnapshotReader;
 import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.retention.NotRetained;
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.store.KeyPage;
 import dev.ordinal.journal.store.StorageFailure;
 import dev.ordinal.journal.transaction.Command;
@@ -43,13 +42,16 @@ public final class CommitPipeline {
   private final StoreReplica replica;
   private final Authorizer access;
   private final WriteGate disks;
+  private final Preamble preamble;
   private final TransactionGate gate;
   private final Precheck precheck;
 
-  public CommitPipeline(StoreReplica replica, Authorizer access, WriteGate disks) {
+  public CommitPipeline(
+      StoreReplica replica, Authorizer access, WriteGate disks, Preamble preamble) {
     this.replica = replica;
     this.access = access;
     this.disks = disks;
+    this.preamble = preamble;
     this.gate = new TransactionGate(replica.journal(), access);
     this.precheck = new Precheck(replica);
   }
@@ -197,13 +199,11 @@ public final class CommitPipeline {
     }
   }
 
-  /** Adds the time and the caller, once all replicas can store them. */
+  /** Adds the time, the caller and the preamble. */
   void propose(@Nullable AuthorizedCall author, SlotProposal proposal, ProposalCallback callback) {
-    if (replica.journal().head().settings().level().isAtLeast(FeatureLevel.V0_3)) {
-      String caller = author == null || author.who().isNobody() ? "" : author.who().name();
-      proposal.stamp(new Stamp(Math.max(0, System.currentTimeMillis()), caller));
-    }
-    replica.propose(proposal, callback);
+    String caller = author == null || author.who().isNobody() ? "" : author.who().name();
+    proposal.stamp(new Stamp(Math.max(0, System.currentTimeMillis()), caller));
+    replica.propose(proposal, preamble.prependTo(proposal, callback));
   }
 
   private record Internal(Consumer<Outcome> onOutcome, Consumer<RequestAnswer> onNoOutcome)

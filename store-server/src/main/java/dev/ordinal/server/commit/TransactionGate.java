@@ -5,11 +5,9 @@ import dev.ordinal.consensus.entry.Payload;
 import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.codec.CommandCodec;
 import dev.ordinal.journal.codec.CommandEncoder;
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
-import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Ownership;
 import dev.ordinal.journal.transaction.Tenure;
@@ -51,7 +49,6 @@ final class TransactionGate {
    */
   CheckedCommand authorize(@Nullable AuthorizedCall author, Payload encoded, Command.Submit sent) {
     Transaction transaction = sent.transaction();
-    requireFeatureLevel(transaction);
     boolean skipsKeys = StoreKeys.areWrittenBy(transaction);
     if (skipsKeys) {
       transaction = StoreKeys.skippedIn(transaction);
@@ -62,14 +59,6 @@ final class TransactionGate {
     return skipsKeys || owner != Ownership.NOBODY
         ? encode(new Command.Submit(transaction, sent.judgedAt(), owner))
         : new CheckedCommand(encoded, sent);
-  }
-
-  /** An older replica could not read what the level adds, and its state would diverge. */
-  private void requireFeatureLevel(Transaction transaction) {
-    Limits.TooNew tooNew = Limits.tooNew(transaction, journal.head().settings().level());
-    if (tooNew != null) {
-      throw Errors.tooNew(tooNew, access.heldUpBy(tooNew.level()));
-    }
   }
 
   private static void requireNoStoreKeys(@Nullable AuthorizedCall author, Transaction transaction) {
@@ -88,7 +77,6 @@ final class TransactionGate {
   private long ownerOfLeases(@Nullable AuthorizedCall author, Transaction transaction) {
     return author != null
             && access.isEnforced()
-            && journal.head().settings().level().isAtLeast(FeatureLevel.V0_3)
             && transaction.hasOperation(TransactionGate::hasTimeToLive)
         ? author.who().ownerId()
         : Ownership.NOBODY;

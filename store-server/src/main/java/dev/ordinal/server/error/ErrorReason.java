@@ -105,7 +105,7 @@ public enum ErrorReason {
       ""),
   BACKUP_PROGRAM_TOO_OLD(
       Code.FAILED_PRECONDITION,
-      "The backup would have a resource pool of a feature level that the caller does not know.",
+      "The backup program is older than version 0.9.",
       "Upgrade the backup program. It continues the same backup.",
       ""),
   NODE_NOT_CONNECTED(

@@ -12,7 +12,6 @@ import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.outcome.Refusal;
 import dev.ordinal.journal.retention.NotRetained;
 import dev.ordinal.journal.retention.Retention;
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Limits;
@@ -306,28 +305,6 @@ public final class Errors {
 
   public static RequestFailure badToken(String why) {
     return error(ErrorReason.BAD_TOKEN, "invalid token: " + why);
-  }
-
-  /** The request needs {@code level}, and {@code nodes} keep the store below it. */
-  public static RequestFailure olderNodes(List<Integer> nodes, FeatureLevel level) {
-    return error(
-        ErrorReason.OLDER_NODES,
-        "this needs version %s on all nodes, but these run an older one or have not connected: %s;"
-                .formatted(level.version(), nodes)
-            + " upgrade and start them, or remove them");
-  }
-
-  /**
-   * All nodes support the feature level that {@code why} names, and the leader is about to raise
-   * it.
-   */
-  public static RequestFailure levelPending(String why) {
-    return again(ErrorReason.OVERLOADED, why + ", which is about to begin; try again");
-  }
-
-  /** The store lacks a feature level. {@code older} are the nodes that hold it up, if any. */
-  public static RequestFailure tooNew(Limits.TooNew what, List<Integer> older) {
-    return older.isEmpty() ? levelPending(what.toString()) : olderNodes(older, what.level());
   }
 
   public static RequestFailure noAdministrator() {

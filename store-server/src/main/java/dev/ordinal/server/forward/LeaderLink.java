@@ -1,7 +1,6 @@
 package dev.ordinal.server.forward;
 
 import com.google.protobuf.UnsafeByteOperations;
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.proto.peer.v1.ForwardReply;
 import dev.ordinal.proto.peer.v1.ForwardRequest;
 import dev.ordinal.proto.peer.v1.ForwardedResult;
@@ -9,7 +8,6 @@ import dev.ordinal.proto.peer.v1.ForwardedWrites;
 import dev.ordinal.proto.peer.v1.ForwardingGrpc;
 import dev.ordinal.proto.peer.v1.Hello;
 import dev.ordinal.server.auth.AuthorizedCall;
-import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.ForwardingErrors;
 import dev.ordinal.server.error.RequestFailure;
 import io.grpc.CallOptions;
@@ -220,11 +218,9 @@ final class LeaderLink {
     public void onClose(Status status, Metadata trailers) {
       channel.shutdownNow();
       refuse(
-          status.getCode() == Status.Code.UNIMPLEMENTED
-              ? Errors.olderNodes(List.of(node), FeatureLevel.V0_3)
-              : ForwardingErrors.noLeader(
-                  "the leader, node %d, takes no writes from this node: %s"
-                      .formatted(node, status.getDescription())));
+          ForwardingErrors.noLeader(
+              "the leader, node %d, takes no writes from this node: %s"
+                  .formatted(node, status.getDescription())));
       List<PendingWrite> lost;
       synchronized (LeaderLink.this) {
         lost = new ArrayList<>(sent.values());

@@ -4,11 +4,9 @@ import dev.ordinal.consensus.core.RequestAnswer;
 import dev.ordinal.consensus.entry.Payload;
 import dev.ordinal.journal.codec.CommandCodec;
 import dev.ordinal.journal.outcome.Outcome;
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.settings.SettingsChange;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.KeyRange;
-import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Origin;
 import dev.ordinal.journal.transaction.Transaction;
@@ -87,7 +85,6 @@ final class LeaderWrites {
     List<Payload> commands = List.of(encoded);
     IdentityQuotas.Amounts amounts = new IdentityQuotas.Amounts();
     if (command instanceof Command.GrantLease grant) {
-      requireFeatureLevel(grant);
       LeaseAccess.Grant allowed = leases.authorizeGrant(author, grant.lease());
       amounts = allowed.amounts();
       if (allowed.claim() != null) {
@@ -106,17 +103,6 @@ final class LeaderWrites {
       throw Errors.malformed("a client cannot write " + command.getClass().getSimpleName());
     }
     commits.submitCommands(author, new CommandGroup(commands, authorizedAt, amounts), reply);
-  }
-
-  /** An older replica would apply a longer grant as malformed, and its state would diverge. */
-  private void requireFeatureLevel(Command.GrantLease grant) {
-    FeatureLevel level = replica.journal().head().settings().level();
-    if (grant.ttlMillis() > Limits.TTL_MILLIS_MAX && !level.isAtLeast(FeatureLevel.V0_4)) {
-      List<Integer> older = access.heldUpBy(FeatureLevel.V0_4);
-      throw older.isEmpty()
-          ? Errors.levelPending("a lease of over 366 days needs feature level 0.4")
-          : Errors.olderNodes(older, FeatureLevel.V0_4);
-    }
   }
 
   /**

@@ -1,7 +1,6 @@
 package dev.ordinal.server.leader;
 
 import dev.ordinal.consensus.core.ReplicaView;
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Operation;
@@ -9,7 +8,6 @@ import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.journal.transaction.Value;
 import dev.ordinal.server.access.Right;
 import dev.ordinal.server.access.Rule;
-import dev.ordinal.server.access.RuleChange;
 import dev.ordinal.server.auth.AuditLog;
 import dev.ordinal.server.auth.Authorizer;
 import dev.ordinal.server.commit.CommitPipeline;
@@ -36,7 +34,6 @@ public final class AdminBootstrap {
   private final CommitPipeline commits;
   private final Path dir;
   private volatile @Nullable AdminNomination done;
-  private List<Integer> heldUpBy = List.of();
 
   public AdminBootstrap(Authorizer access, StoreReplica replica, CommitPipeline commits, Path dir) {
     this.access = access;
@@ -58,25 +55,12 @@ public final class AdminBootstrap {
       if (wanted.equals(done) || (wanted.first() && access.hasRules())) {
         done = null;
         AdminNomination.removeFrom(dir);
-      } else if (replica.consensus().role() == ReplicaView.Role.LEADER && !isHeldUp(wanted)) {
+      } else if (replica.consensus().role() == ReplicaView.Role.LEADER) {
         propose(wanted);
       }
     } catch (UncheckedIOException e) {
       LOG.atWarn().setCause(e).log("cannot read the file that names the administrator");
     }
-  }
-
-  /** A new store has no older nodes, so its first administrator never waits for them. */
-  private boolean isHeldUp(AdminNomination wanted) {
-    FeatureLevel level = RuleChange.levelOf(List.of(new Rule.Member(ROLE, wanted.identity())));
-    List<Integer> older = wanted.first() ? List.of() : access.heldUpBy(level);
-    if (!older.isEmpty() && !older.equals(heldUpBy)) {
-      LOG.atWarn()
-          .addKeyValue("nodes", older)
-          .log("cannot add the administrator yet: some nodes are offline or run an older version");
-    }
-    heldUpBy = older;
-    return !older.isEmpty();
   }
 
   private void propose(AdminNomination wanted) {

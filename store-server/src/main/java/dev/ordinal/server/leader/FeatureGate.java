@@ -1,46 +1,44 @@
 package dev.ordinal.server.leader;
 
 import dev.ordinal.consensus.core.ReplicaView;
+import dev.ordinal.consensus.core.RequestAnswer;
+import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.settings.SettingsChange;
+import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.server.commit.CommitPipeline;
+import dev.ordinal.server.commit.Preamble;
+import dev.ordinal.server.peer.PeerNetwork;
+import dev.ordinal.server.peer.RequiredLevel;
+import dev.ordinal.server.replica.ProposalCallback;
+import dev.ordinal.server.replica.ReplyBatch;
+import dev.ordinal.server.replica.SlotProposal;
 import dev.ordinal.server.replica.StoreReplica;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Raises the replicated {@link FeatureLevel} while this replica leads, to the highest level that
- * all members and guests support. Safe for use by several threads; never blocks.
+ * Raises the replicated {@link FeatureLevel} while this replica leads. Below {@link
+ * FeatureLevel#OLDEST_SERVED}, every proposal begins with the command that raises it, so no request
+ * is judged by older rules. Safe for use by several threads; never blocks.
  */
-public final class FeatureGate {
+public final class FeatureGate implements Preamble {
   private static final Logger LOG = LoggerFactory.getLogger(FeatureGate.class);
 
   private final StoreReplica replica;
-  private final CommitPipeline commits;
-  private final Function<FeatureLevel, List<Integer>> nodesBelow;
-  private final Supplier<FeatureLevel> required;
+  private final PeerNetwork peers;
+  private final RequiredLevel required;
   private final AtomicBoolean underWay = new AtomicBoolean();
 
   /** The level that was last logged. Used by the thread that calls {@link #poll}. */
   private FeatureLevel announced;
 
-  /**
-   * @param nodesBelow the nodes that are not known to support a level
-   * @param required the level without which this replica refuses a peer
-   */
-  public FeatureGate(
-      StoreReplica replica,
-      CommitPipeline commits,
-      Function<FeatureLevel, List<Integer>> nodesBelow,
-      Supplier<FeatureLevel> required) {
+  public FeatureGate(StoreReplica replica, PeerNetwork peers, RequiredLevel required) {
     this.replica = replica;
-    this.commits = commits;
-    this.nodesBelow = nodesBelow;
+    this.peers = peers;
     this.required = required;
     this.announced = level();
   }
@@ -49,52 +47,69 @@ public final class FeatureGate {
     return replica.journal().head().settings().level();
   }
 
-  /** Whether this replica has applied the command that raises the store to {@code wanted}. */
-  public boolean isInForce(FeatureLevel wanted) {
-    return level().isAtLeast(wanted);
+  /** A new store does not wait for absent members: it has nothing that they could go back to. */
+  private FeatureLevel target() {
+    return isNew() ? peers.lowestLevelMet() : peers.commonLevel();
   }
 
-  /**
-   * The nodes that keep the store below {@code wanted}: they run an older version, or have not
-   * connected yet. If there are none, the caller may propose a command that needs the level. The
-   * leader then proposes the level first, unless it is in force.
-   */
-  public List<Integer> nodesLacking(FeatureLevel wanted) {
-    List<Integer> lacking = lacking(wanted);
-    if (lacking.isEmpty() && !isInForce(wanted) && leads()) {
-      raiseTo(wanted, () -> {});
+  /** A leader's state may lag behind its log, but the last entry is its own. */
+  private boolean isNew() {
+    ReplicaView view = replica.consensus();
+    Head head = replica.journal().head();
+    return view.role() == ReplicaView.Role.LEADER
+        && view.length() - head.slot().slot() <= 1
+        && head.order().order() == 0
+        && head.settings().level() == FeatureLevel.V0_1;
+  }
+
+  @Override
+  public ProposalCallback prependTo(SlotProposal proposal, ProposalCallback caller) {
+    if (level().isAtLeast(FeatureLevel.OLDEST_SERVED)) {
+      return caller;
     }
-    return lacking;
+    FeatureLevel next = target();
+    proposal.prepend(raise(next));
+    return new AfterRise(required.hold(next), caller);
   }
 
-  private List<Integer> lacking(FeatureLevel wanted) {
-    return required.get().isAtLeast(wanted) ? List.of() : nodesBelow.apply(wanted);
-  }
-
-  private boolean leads() {
-    return replica.consensus().role() == ReplicaView.Role.LEADER;
-  }
-
-  /** Proposes the highest level that all nodes support. For one thread. */
-  public void poll() {
+  /** Proposes the level that the store can have. After a failure it tries again. For one thread. */
+  public void poll(CommitPipeline commits) {
     if (level() != announced) {
       announced = level();
       LOG.info("the feature level is now {}: older versions are refused", announced.version());
+      peers.review();
     }
-    for (FeatureLevel next : List.of(FeatureLevel.values()).reversed()) {
-      if (!leads() || isInForce(next)) {
-        return;
-      }
-      if (lacking(next).isEmpty() && underWay.compareAndSet(false, true)) {
-        raiseTo(next, () -> underWay.set(false));
-        return;
-      }
+    if (announced == FeatureLevel.NEWEST || replica.consensus().role() != ReplicaView.Role.LEADER) {
+      return;
+    }
+    FeatureLevel next = target();
+    if (!announced.isAtLeast(next) && underWay.compareAndSet(false, true)) {
+      Runnable release = required.hold(next);
+      commits.submitInternal(raise(next), _ -> answered(release), _ -> answered(release));
     }
   }
 
-  /** After a failure, the leader's next poll proposes it again. */
-  private void raiseTo(FeatureLevel next, Runnable answered) {
-    Command command = new Command.Configure(new SettingsChange.RaiseLevel(next));
-    commits.submitInternal(command, _ -> answered.run(), _ -> answered.run());
+  private void answered(Runnable release) {
+    release.run();
+    underWay.set(false);
+  }
+
+  private static Command raise(FeatureLevel next) {
+    return new Command.Configure(new SettingsChange.RaiseLevel(next));
+  }
+
+  /** Hides the outcome of the prepended command from {@code caller}. */
+  private record AfterRise(Runnable release, ProposalCallback caller) implements ProposalCallback {
+    @Override
+    public ReplyBatch onApplied(List<Outcome> outcomes) {
+      release.run();
+      return caller.onApplied(outcomes.subList(1, outcomes.size()));
+    }
+
+    @Override
+    public void onConsensusFailure(RequestAnswer verdict) {
+      release.run();
+      caller.onConsensusFailure(verdict);
+    }
   }
 }

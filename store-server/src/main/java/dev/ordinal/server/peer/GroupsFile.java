@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A write group for each boot in a file of boots. The groups have a file of their own, so that
- * releases before 0.9 can still read the boots. Not safe for use by several threads.
+ * A write group for each boot in a file of boots. The groups have a file of their own. Not safe for
+ * use by several threads.
  */
 final class GroupsFile {
   private final Path file;

@@ -1,5 +1,6 @@
 package dev.ordinal.server.peer;
 
+import com.google.common.collect.Comparators;
 import dev.ordinal.common.Printable;
 import dev.ordinal.consensus.quorum.Configuration;
 import dev.ordinal.consensus.quorum.Incarnation;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +60,7 @@ final class PeerDirectory {
   /** By node. Read without the lock, for every message that is sent. */
   private final Map<Integer, RemovalGrace> graces = new ConcurrentHashMap<>();
 
+  private FeatureLevel lowestMet = FeatureLevel.NEWEST;
   private String ownName;
   private Configuration configuration;
   private NodePolicy policy = NodePolicy.OPEN;
@@ -263,6 +266,7 @@ final class PeerDirectory {
 
   private void noteFeatures(Hello hello) {
     supported.put(hello.getNode(), PeerIdentity.supported(hello));
+    lowestMet = Comparators.min(lowestMet, PeerIdentity.supported(hello));
     String url = hello.getEtcdUrl();
     etcdUrls.put(hello.getNode(), url.length() > ADDRESS_CHARACTERS_MAX ? "" : url);
     etcdUrls.keySet().removeIf(node -> !isKnown(node));
@@ -273,18 +277,17 @@ final class PeerDirectory {
     return node == self.node() ? self.etcdUrl() : etcdUrls.getOrDefault(node, "");
   }
 
-  /** Whether {@code node} has said that it supports {@code level}. */
-  synchronized boolean supports(int node, FeatureLevel level) {
-    return supported.getOrDefault(node, FeatureLevel.V0_1).isAtLeast(level);
+  /** The lowest feature level that a node has supported in a hello to this process. */
+  synchronized FeatureLevel lowestLevelMet() {
+    return lowestMet;
   }
 
-  /** Other members and guests that have not said that they support {@code level}. */
-  synchronized List<Integer> nodesBelow(FeatureLevel level) {
-    Set<Integer> nodes = new TreeSet<>(configuration.nodes());
-    nodes.addAll(present.keySet());
-    nodes.remove(self.node());
-    nodes.removeIf(node -> supports(node, level));
-    return List.copyOf(nodes);
+  /** The highest feature level that all members and guests are known to support. */
+  synchronized FeatureLevel commonLevel() {
+    return Stream.concat(configuration.nodes().stream(), present.keySet().stream())
+        .filter(node -> node != self.node())
+        .map(node -> supported.getOrDefault(node, FeatureLevel.OLDEST_SERVED))
+        .reduce(FeatureLevel.NEWEST, Comparators::min);
   }
 
   private @Nullable Refusal refusalOf(int node, Incarnation disk) {

@@ -65,25 +65,9 @@ public record PeerIdentity(
     }
   }
 
-  /** The identity in a store at the lowest feature level. */
+  /** The identity of a replica that accepts every supported version. */
   public PeerIdentity(UUID cluster, UUID history, int node, Disk disk, NodeAddress address) {
-    this(cluster, history, node, disk, address, () -> FeatureLevel.V0_1);
-  }
-
-  /** The identity of a replica that does not serve etcd's API. */
-  public PeerIdentity(
-      UUID cluster,
-      UUID history,
-      int node,
-      Disk disk,
-      NodeAddress address,
-      Supplier<FeatureLevel> required) {
-    this(cluster, history, node, disk, address, required, "");
-  }
-
-  /** This identity for a replica that serves etcd's API at {@code url}. */
-  public PeerIdentity withEtcdUrl(String url) {
-    return new PeerIdentity(cluster, history, node, disk, address, required, url);
+    this(cluster, history, node, disk, address, () -> FeatureLevel.OLDEST_SERVED, "");
   }
 
   private int versionLow() {
@@ -95,9 +79,10 @@ public record PeerIdentity(
   }
 
   /** The highest of this program's feature levels that the sender of {@code hello} supports. */
-  public static FeatureLevel supported(Hello hello) {
+  static FeatureLevel supported(Hello hello) {
     return FeatureLevel.of(
-        Math.clamp(hello.getVersionHigh(), VERSION_FIRST, VERSION) - VERSION_FIRST);
+        Math.clamp(hello.getVersionHigh(), version(FeatureLevel.OLDEST_SERVED), VERSION)
+            - VERSION_FIRST);
   }
 
   /** The disk of the sender of {@code hello}. */
@@ -190,12 +175,17 @@ public record PeerIdentity(
 
   /** Why the sender of {@code hello} is incompatible with this node; null if it is compatible. */
   public @Nullable String refusalOf(Hello hello) {
+    if (hello.getVersionHigh() < version(FeatureLevel.OLDEST_SERVED)) {
+      return ("runs a version older than %1$s: stop all replicas and upgrade them together, or"
+              + " upgrade all of them to %1$s first")
+          .formatted(FeatureLevel.OLDEST_SERVED.version());
+    }
     FeatureLevel level = required.get();
-    if (hello.getVersionHigh() >= VERSION_FIRST && !supported(hello).isAtLeast(level)) {
+    if (!supported(hello).isAtLeast(level)) {
       return "runs version %s, but the store is at feature level %s: start a newer version on it"
           .formatted(supported(hello).version(), level.version());
     }
-    if (hello.getVersionLow() > VERSION || hello.getVersionHigh() < versionLow()) {
+    if (hello.getVersionLow() > VERSION) {
       return "speaks peer protocol %d to %d, node %d speaks %d to %d"
           .formatted(hello.getVersionLow(), hello.getVersionHigh(), node, versionLow(), VERSION);
     }

@@ -241,7 +241,8 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     return directory.policy();
   }
 
-  private void review() {
+  /** Closes the connections that would be refused now. Never blocks; safe from any thread. */
+  public void review() {
     sockets.loops().timer().execute(this::reviewNow);
   }
 
@@ -293,9 +294,14 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     return directory.guests();
   }
 
-  /** Other members and guests that are not known to support {@code level}. */
-  public List<Integer> nodesBelow(FeatureLevel level) {
-    return directory.nodesBelow(level);
+  /** The highest feature level that all members and guests are known to support. */
+  public FeatureLevel commonLevel() {
+    return directory.commonLevel();
+  }
+
+  /** The lowest feature level that a node has supported in a hello to this process. */
+  public FeatureLevel lowestLevelMet() {
+    return directory.lowestLevelMet();
   }
 
   /** Handles the reply of a seed node. */
@@ -427,11 +433,8 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     links.send(to, lane, frame.setDurableGroup(groups.last()));
   }
 
-  /** Sends a frame to the peers that support {@code level}. Older ones would refuse it. */
-  private void broadcast(FeatureLevel level, PeerFrame.Builder frame) {
-    links.peers().stream()
-        .filter(peer -> directory.supports(peer, level))
-        .forEach(peer -> send(peer, Lane.CONTROL, frame));
+  private void broadcast(PeerFrame.Builder frame) {
+    links.peers().forEach(peer -> send(peer, Lane.CONTROL, frame));
   }
 
   @Override
@@ -440,7 +443,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   }
 
   private void sendPulse() {
-    broadcast(FeatureLevel.V0_9, PeerFrame.newBuilder().setPulse(Pulse.getDefaultInstance()));
+    broadcast(PeerFrame.newBuilder().setPulse(Pulse.getDefaultInstance()));
   }
 
   /** Tells all peers that the state here has {@code digest} after {@code slot}. */
@@ -450,12 +453,12 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
             .setSlot(slot)
             .setDigest(UnsafeByteOperations.unsafeWrap(digest.bytes()))
             .build();
-    broadcast(FeatureLevel.V0_1, PeerFrame.newBuilder().setStateDigest(state));
+    broadcast(PeerFrame.newBuilder().setStateDigest(state));
   }
 
   /** Tells the peers how full the disk here is. */
   public void broadcastDisk(DiskReport report) {
-    broadcast(FeatureLevel.V0_3, PeerFrame.newBuilder().setDiskReport(report));
+    broadcast(PeerFrame.newBuilder().setDiskReport(report));
   }
 
   @Override

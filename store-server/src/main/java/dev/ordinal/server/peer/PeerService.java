@@ -6,6 +6,7 @@ import dev.ordinal.consensus.disk.Boot;
 import dev.ordinal.consensus.driver.PeerTransport;
 import dev.ordinal.consensus.quorum.Incarnation;
 import dev.ordinal.journal.record.Digest;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.proto.peer.v1.Hello;
 import dev.ordinal.proto.peer.v1.PeerFrame;
 import dev.ordinal.proto.peer.v1.PeerGrpc;
@@ -133,7 +134,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   /** Ends the lanes whose admission has changed; their nodes dial again. For the peers' thread. */
   void review() {
     admitted.forEach((lane, claim) -> {
-      if (!directory.keeps(claim)) {
+      if (!directory.keeps(claim) || !lane.supported.isAtLeast(self.required().get())) {
         lane.end(Status.UNAVAILABLE.withDescription("is no longer admitted"));
       }
     });
@@ -151,6 +152,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     private int from;
     private @Nullable Incarnation disk;
     private @Nullable Boot start;
+    private FeatureLevel supported = FeatureLevel.NEWEST;
     private String address = "";
     private long durableGroup;
     private long heardNanos;
@@ -283,6 +285,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
       from = hello.getNode();
       disk = PeerIdentity.disk(hello);
       start = PeerIdentity.start(hello);
+      supported = PeerIdentity.supported(hello);
       address = Refusal.quoted(hello.getAddress());
       heardNanos = System.nanoTime();
       newest.put(from, PeerIdentity.start(hello));

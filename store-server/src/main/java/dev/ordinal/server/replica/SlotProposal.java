@@ -3,6 +3,7 @@ package dev.ordinal.server.replica;
 import dev.ordinal.consensus.core.Quota;
 import dev.ordinal.consensus.core.Settings;
 import dev.ordinal.consensus.entry.Payload;
+import dev.ordinal.journal.codec.CommandEncoder;
 import dev.ordinal.journal.codec.StampCodec;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Stamp;
@@ -60,7 +61,7 @@ public final class SlotProposal {
     return PART_BYTES * (2 + transaction.parts()) + demandBytes;
   }
 
-  /** Gives all commands the time and the caller of their records. Call it last, and once. */
+  /** Gives the commands so far the time and the caller of their records. Call it once. */
   public void stamp(Stamp stamp) {
     int following = commands.size() - 1;
     Payload first = encoded.getFirst();
@@ -68,6 +69,13 @@ public final class SlotProposal {
     encoded.set(0, stamped);
     commands.set(0, new Command.Stamped(commands.getFirst(), stamp, following));
     bytes += stamped.length() - first.length();
+  }
+
+  /** Puts {@code command} before all others. */
+  public void prepend(Command command) {
+    add(Payload.wrap(CommandEncoder.encode(command)), command);
+    encoded.addFirst(encoded.removeLast());
+    commands.addFirst(commands.removeLast());
   }
 
   List<Payload> encoded() {

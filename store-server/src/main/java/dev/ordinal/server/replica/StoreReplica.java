@@ -10,7 +10,6 @@ import dev.ordinal.consensus.driver.Freshness;
 import dev.ordinal.consensus.driver.ReplicaDriver;
 import dev.ordinal.consensus.quorum.Configuration;
 import dev.ordinal.journal.Journal;
-import dev.ordinal.journal.settings.FeatureLevel;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
@@ -44,8 +43,7 @@ public final class StoreReplica implements AutoCloseable {
 
   /** Hands {@code proposal} to consensus, unchecked. Only {@code CommitPipeline} calls this. */
   public void propose(SlotProposal proposal, ProposalCallback caller) {
-    boolean mayCompress = journal.head().settings().level().isAtLeast(FeatureLevel.V0_7);
-    driver.propose(tickets.issue(proposal, caller), proposal.encoded(), mayCompress);
+    driver.propose(tickets.issue(proposal, caller), proposal.encoded());
   }
 
   /**

@@ -89,8 +89,7 @@ public final class ClientServices {
 
   public List<ServerServiceDefinition> all() {
     LeaseService leases = new LeaseService(replica.journal(), access);
-    RetentionService retention =
-        new RetentionService(replica.journal(), facts.node(), access::heldUpBy);
+    RetentionService retention = new RetentionService(replica.journal(), facts.node());
     AdminService admin = new AdminService(replica, commits, facts, leaders);
     AccessService rules = new AccessService(access);
     return List.of(
@@ -145,9 +144,7 @@ public final class ClientServices {
         single(StoreGrpc.getSubscribeMethod(), subscriptions::subscribe),
         route(StoreGrpc.getReadMethod(), reads::read),
         route(StoreGrpc.getReadStreamMethod(), reads::readStream),
-        route(
-            StoreGrpc.getListHoldersMethod(),
-            new HolderCalls(replica.journal(), pages, access)::list),
+        route(StoreGrpc.getListHoldersMethod(), new HolderCalls(pages)::list),
         route(StoreGrpc.getFindMomentMethod(), new MomentCalls(replica.journal())::find),
         route(StoreGrpc.getOpenSessionMethod(), sessions::open),
         route(StoreGrpc.getCloseSessionMethod(), sessions::close),

@@ -13,14 +13,8 @@ final class ManifestPages {
 
   private ManifestPages() {}
 
-  /**
-   * The page that {@code request} asks for, or all of {@code whole} for a receiver without
-   * pagination.
-   */
+  /** The page of {@code whole} that {@code request} asks for. */
   static SnapshotManifest answer(SnapshotRequest request, SnapshotManifest whole) {
-    if (!request.hasPage()) {
-      return whole;
-    }
     int count = whole.getFilesCount();
     int from = Math.clamp(request.getPage().getFilesBefore(), 0, count);
     int until = Math.min(count, from + PAGE_FILES);
@@ -29,7 +23,7 @@ final class ManifestPages {
     return (until < count ? page.setMoreFiles(true) : page).build();
   }
 
-  /** Fetches all pages. A sender without pagination returns everything in the first. */
+  /** Fetches all pages. */
   static SnapshotManifest collect(
       SnapshotRequest request, Function<SnapshotRequest, SnapshotManifest> sender)
       throws IOException {

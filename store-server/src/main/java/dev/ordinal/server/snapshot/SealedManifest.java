@@ -6,8 +6,8 @@ import com.google.protobuf.UnknownFieldSet;
 import dev.ordinal.proto.peer.v1.SnapshotManifest;
 
 /**
- * The on-disk form of a manifest: the message plus a checksum in an unknown field. Older versions
- * skip that field, and their files lack it.
+ * The on-disk form of a manifest: the message plus a checksum in an unknown field. A file from an
+ * earlier release may lack that field.
  */
 final class SealedManifest {
   private static final int CHECKSUM = 1_000;

@@ -43,9 +43,6 @@ public final class SnapshotFetcher implements AutoCloseable {
   private static final int CHUNK_BYTES_MAX = 2 << 20;
   private static final long OFFER_SECONDS = 300;
 
-  /** Release 0.2.0 sends its list of files in one message; this is enough for 300,000. */
-  private static final int UNPAGED_BYTES_MAX = 16 << 20;
-
   /** The keep-alive interval. A sender deletes a snapshot that was unused for a minute. */
   private static final long HOLD_SECONDS = 20;
 
@@ -151,10 +148,7 @@ public final class SnapshotFetcher implements AutoCloseable {
     SnapshotManifest manifest =
         ManifestPages.collect(
             SnapshotRequest.newBuilder().setHello(hello).setSlot(slot).build(),
-            source
-                    .withDeadlineAfter(OFFER_SECONDS, TimeUnit.SECONDS)
-                    .withMaxInboundMessageSize(UNPAGED_BYTES_MAX)
-                ::offer);
+            source.withDeadlineAfter(OFFER_SECONDS, TimeUnit.SECONDS)::offer);
     long total = manifest.getFilesList().stream().mapToLong(SnapshotFile::getBytes).sum();
     LOG.atInfo()
         .addKeyValue("from", from)

@@ -2,7 +2,6 @@ package dev.ordinal.server.snapshot;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.store.StorageFailure;
 import dev.ordinal.proto.peer.v1.Hello;
 import dev.ordinal.proto.peer.v1.SnapshotChunk;
@@ -148,10 +147,7 @@ public final class SnapshotService extends SnapshotsGrpc.SnapshotsImplBase
   }
 
   private void serve(Hello hello, StreamObserver<?> answer, Work work) {
-    String refusal =
-        PeerIdentity.supported(hello).isAtLeast(FeatureLevel.V0_2)
-            ? self.refusalOf(hello)
-            : "cannot read the format of this state: start a newer version on it";
+    String refusal = self.refusalOf(hello);
     if (refusal != null) {
       answer.onError(error(Status.FAILED_PRECONDITION, refusal));
     } else if (calls.tryAcquire()) {

@@ -50,6 +50,7 @@ import dev.ordinal.server.outbound.Outbound;
 import dev.ordinal.server.peer.BootHistory;
 import dev.ordinal.server.peer.PeerIdentity;
 import dev.ordinal.server.peer.PeerNetwork;
+import dev.ordinal.server.peer.RequiredLevel;
 import dev.ordinal.server.read.ReadCoordinator;
 import dev.ordinal.server.replica.AppliedSlot;
 import dev.ordinal.server.replica.StoreReplica;
@@ -97,6 +98,7 @@ public final class StoreServer implements AutoCloseable {
   private final HealthStatusManager health = new HealthStatusManager();
 
   private final AtomicLong leaderChanges = new AtomicLong();
+  private final RequiredLevel required = new RequiredLevel(this::level);
   private final ServerConfig config;
   private final Halt halt;
   private final Restarter restarter;
@@ -146,7 +148,7 @@ public final class StoreServer implements AutoCloseable {
       loops = opened(config.loops("clients", config.clientThreads()));
       outbound = opened(new Outbound(loops.timer(), Outbound.PATIENCE, config.memory().clients()));
       ClientServices.Threads threads = threads();
-      access = new Authorizer(folder.journal(), this::nodesLacking, config.shares());
+      access = new Authorizer(folder.journal(), config.shares());
       PeerIdentity identity = identity();
       snapshots =
           opened(new SnapshotExchange(folder, identity, config, this::peerAddress, restarter));
@@ -157,12 +159,12 @@ public final class StoreServer implements AutoCloseable {
 
       TlsRequirements.checkClients(config.tls(), AccessFacts.needsCertificates(access));
       WriteGate disks = monitorDisks();
-      commits = new CommitPipeline(replica, access, disks);
+      features = new FeatureGate(replica, peers, required);
+      commits = new CommitPipeline(replica, access, disks, features);
       ReadCoordinator reads =
           new ReadCoordinator(replica, new LeaderHints(peers::address), loops.timer());
       WriteRouter writes =
           opened(WriteRouter.start(replica, commits, access, peers.forwarding(), EtcdKeys.ALL));
-      features = new FeatureGate(replica, commits, peers::nodesBelow, this::requiredLevel);
       progress =
           opened(new HealthMonitor(replica, threads.feed(), config.consensus(), this::failed));
       ReplicaFacts facts =
@@ -233,7 +235,7 @@ public final class StoreServer implements AutoCloseable {
     TickProposer ticks = new TickProposer(replica, commits);
     Supplier<Duration> keepTime =
         () -> {
-          features.poll();
+          features.poll(commits);
           return ticks.poll();
         };
     open.push(new PollTimer(loops.timer(), keepTime, this::failed));
@@ -294,14 +296,12 @@ public final class StoreServer implements AutoCloseable {
         config.node().number(),
         disk,
         endpoints.address(),
-        this::requiredLevel,
+        required,
         etcd == null ? "" : etcd.url(endpoints.address().clients(), tls));
   }
 
-  /** A store that was formatted with an administrator has rules before its level is raised. */
-  private FeatureLevel requiredLevel() {
-    FeatureLevel level = folder.journal().head().settings().level();
-    return level == FeatureLevel.V0_1 && access.hasRules() ? FeatureLevel.V0_2 : level;
+  private FeatureLevel level() {
+    return folder.journal().head().settings().level();
   }
 
   private PeerNetwork.Setup networkStart() {
@@ -319,10 +319,6 @@ public final class StoreServer implements AutoCloseable {
 
   private @Nullable NodeAddress peerAddress(int node) {
     return peers.address(node);
-  }
-
-  private List<Integer> nodesLacking(FeatureLevel level) {
-    return features.nodesLacking(level);
   }
 
   private StoreReplica startReplica() {

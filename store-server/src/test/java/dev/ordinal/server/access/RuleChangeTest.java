@@ -2,10 +2,8 @@ package dev.ordinal.server.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Value;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -32,18 +30,5 @@ class RuleChangeTest {
         .containsExactly(
             new Operation.Delete(ANN.key(), true),
             new Operation.Put(KEY.key(), Value.of("second"), true));
-  }
-
-  @Test
-  void whatTheVersionBeforeCannotUseNeedsTheNewLevel() {
-    assertThat(RuleChange.levelOf(List.of(ANN, KEY, new Rule.Member("ops", "x".repeat(64)))))
-        .isEqualTo(FeatureLevel.V0_2);
-    for (Rule rule :
-        List.of(
-            new Rule.Member("ops", "x".repeat(65)),
-            new Rule.Signer("a="),
-            new Rule.Signer("k", "https://issuer.test"))) {
-      assertThat(RuleChange.levelOf(List.of(ANN, rule))).isEqualTo(FeatureLevel.V0_3);
-    }
   }
 }

@@ -10,7 +10,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import dev.ordinal.journal.Journal;
-import dev.ordinal.journal.record.Interlude;
 import dev.ordinal.journal.retention.Hold;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.settings.SettingsChange;
@@ -46,7 +45,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -273,72 +271,21 @@ class BackupServiceIT {
   }
 
   @Test
-  void anOldProgramGetsAllBeforeTheFirstPoolAndANewOneContinuesItsBackup() {
+  void aProgramIsShownNoLevelThatItCannotRestoreAndATooOldOneIsRefused() {
     var stub = BackupGrpc.newBlockingStub(store.channel(1));
+    BaseRequest.Builder request = BaseRequest.newBuilder();
     SavedStore saved = new SavedStore(new ArrayList<>(), new ArrayList<>());
-    stub.base(BaseRequest.getDefaultInstance()).forEachRemaining(saved.base()::add);
-    ChangeRetentionRequest.Builder quota = ChangeRetentionRequest.newBuilder();
-    quota.getSetQuotaBuilder().setBytes(1L << 30);
-    change(quota);
-    write(2, "plain");
-    var _ =
-        store
-            .stub(1)
-            .commit(
-                commit(
-                    transaction(
-                        Requests.createPool("pool", "cpu=2"),
-                        Requests.allocate("task", "cpu=1", "pool"))));
-
-    assertThat(
-            List.of(
-                failure(() ->
-                    stub.follow(FollowRequest.getDefaultInstance())
-                        .forEachRemaining(saved.batches()::add)),
-                failure(
-                    () -> stub.base(BaseRequest.getDefaultInstance()).forEachRemaining(_ -> {}))))
-        .map(Requests::reason)
-        .containsOnly("BACKUP_PROGRAM_TOO_OLD");
-
-    assertThat(saved.end()).isEqualTo(2);
-    assertThat(restored(saved).settings().level()).isEqualTo(FeatureLevel.V0_4);
+    stub.base(request.setKnownFeatureLevel(FeatureLevel.V0_9.number()).build())
+        .forEachRemaining(saved.base()::add);
+    var _ = store.stub(1).commit(commit(transaction(Requests.createPool("pool", "cpu=2"))));
     saved.catchUp(store.channel(1));
-    assertThat(restored(saved)).isEqualTo(presentAt(FeatureLevel.V0_7));
-  }
 
-  @Test
-  void aProgramOfRelease07StopsAtAnOvercommittedPoolAndANewOneKeepsIt() {
-    var stub = BackupGrpc.newBlockingStub(store.channel(1));
-    int level = FeatureLevel.V0_7.number();
-    BaseRequest base = BaseRequest.newBuilder().setKnownFeatureLevel(level).build();
-    FollowRequest follow = FollowRequest.newBuilder().setKnownFeatureLevel(level).build();
-    SavedStore saved = new SavedStore(new ArrayList<>(), new ArrayList<>());
-    stub.base(base).forEachRemaining(saved.base()::add);
-    Stream.of(
-            Requests.createPool("pool", "cpu=2"),
-            Requests.allocate("task", "cpu=1", "pool"),
-            Requests.setCapacity("pool", "cpu", 0))
-        .forEach(operation ->
-            assertThat(store.stub(1).commit(commit(transaction(operation))).hasCommitted())
-                .isTrue());
-
-    assertThat(
-            List.of(
-                failure(() -> stub.follow(follow).forEachRemaining(saved.batches()::add)),
-                failure(() -> stub.base(base).forEachRemaining(_ -> {}))))
-        .allSatisfy(error -> assertThat(error).hasMessageContaining("use version 0.8"));
-
-    assertThat(saved.end()).isEqualTo(2);
-    saved.catchUp(store.channel(1));
-    assertThat(restored(saved)).isEqualTo(presentAt(FeatureLevel.V0_8));
-  }
-
-  /** A backup that an older program began has the level that its pools need, and no higher one. */
-  private LogicalState presentAt(FeatureLevel level) {
-    LogicalState now = LogicalState.of(journal());
-    Interlude.Settings settings =
-        new Interlude.Settings(level, now.settings().quotaBytes(), now.settings().retention());
-    return new LogicalState(now.rows(), now.leases(), settings);
+    assertThat(saved.header().getSettings().getFeatureLevel())
+        .isEqualTo(FeatureLevel.V0_9.number());
+    assertThat(restored(saved).rows()).isEqualTo(LogicalState.of(journal()).rows());
+    request.setKnownFeatureLevel(FeatureLevel.V0_8.number());
+    assertThat(reason(failure(() -> stub.base(request.build()).next())))
+        .isEqualTo("BACKUP_PROGRAM_TOO_OLD");
   }
 
   private LogicalState restored(SavedStore saved) {

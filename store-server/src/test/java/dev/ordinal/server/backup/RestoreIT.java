@@ -14,7 +14,6 @@ import com.google.protobuf.ByteString;
 import dev.ordinal.consensus.log.DataDirectory;
 import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.backup.Beginnings;
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.store.RocksStateStore;
 import dev.ordinal.journal.store.StateOwner;
@@ -77,7 +76,6 @@ class RestoreIT {
     try (TestCluster source = TestCluster.start(folder, 2)) {
       int leader = source.awaitLeader();
       Journal journal = source.server(leader).replica().journal();
-      await().until(() -> journal.head().settings().level() == FeatureLevel.NEWEST);
       MixedWorkload workload = new MixedWorkload(source.channel(leader), SEED);
       for (int i = 0; i < 5; i++) {
         workload.commit(put("large/" + i, "y".repeat(250_000)));

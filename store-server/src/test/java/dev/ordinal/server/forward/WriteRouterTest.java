@@ -249,14 +249,6 @@ class WriteRouterTest {
   }
 
   @Test
-  void aLeaderOfAnOlderVersionGetsNoWrite() {
-    refusal = Status.UNIMPLEMENTED;
-
-    assertThat(put().join()).isEqualTo(ErrorReason.OLDER_NODES);
-    assertThat(count(WriteFigures.Event.FORWARDED)).isZero();
-  }
-
-  @Test
   void aTimeoutTellsWhetherTheWriteMayStillTakeEffect() {
     leader.set(0);
     assertThat(write(ForwardingTest.put("unsent"), Duration.ZERO).join())

@@ -70,8 +70,6 @@ class PeerDirectoryTest {
     PeerDirectory directory = new PeerDirectory(identity(1), "", Configuration.NONE);
     IntStream.range(2, 1_000).forEach(node -> directory.learn(identity(node).answer(1, List.of())));
     assertThat(directory.wanted()).hasSize(Configuration.MEMBERS_MAX + PeerDirectory.GUESTS_MAX);
-    assertThat(directory.supports(2, FeatureLevel.V0_3)).isTrue();
-    assertThat(directory.supports(999, FeatureLevel.V0_3)).isFalse();
 
     String huge = "x".repeat(100_000);
     Hello hello = identity(2).hello(1, Lane.CONTROL);
@@ -98,6 +96,23 @@ class PeerDirectoryTest {
     assertThat(directory.objectionToSnapshot(nameless)).isNotNull();
     directory.leave(3, nameless.disk());
     assertThat(directory.objectionToSnapshot(nameless)).isNotNull();
+  }
+
+  @Test
+  void anAbsentMemberHoldsTheLevelBackButOnlyAnOlderOneIsRemembered() {
+    PeerDirectory directory = new PeerDirectory(identity(1), "", members(3));
+    assertThat(directory.arrive(identity(2).hello(1, Lane.CONTROL), "")).isNull();
+    assertThat(directory.commonLevel()).isEqualTo(FeatureLevel.OLDEST_SERVED);
+    assertThat(directory.lowestLevelMet()).isEqualTo(FeatureLevel.NEWEST);
+
+    Hello hello = identity(3).hello(1, Lane.CONTROL);
+    assertThat(directory.arrive(hello.toBuilder().setVersionHigh(14).build(), "")).isNull();
+    assertThat(directory.commonLevel()).isEqualTo(FeatureLevel.V0_9);
+    directory.leave(3, claim(3, "").disk());
+    assertThat(directory.lowestLevelMet()).isEqualTo(FeatureLevel.V0_9);
+
+    assertThat(directory.arrive(hello, "")).isNull();
+    assertThat(directory.commonLevel()).isEqualTo(FeatureLevel.NEWEST);
   }
 
   private static PeerIdentity identity(int node) {

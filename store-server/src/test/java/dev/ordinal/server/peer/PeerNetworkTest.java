@@ -218,16 +218,25 @@ class PeerNetworkTest {
   }
 
   @Test
-  void whoWouldIgnoreRulesIsRefusedWhereThereAreSome() {
-    PeerIdentity ruled =
-        new PeerIdentity(CLUSTER, new UUID(2, 2), 2, DISK, at(NOWHERE), () -> FeatureLevel.V0_2);
-    Hello old = identity(1).hello(2, Lane.LOG).toBuilder().setVersionHigh(8).build();
-    assertThat(identity(2).refusalOf(old)).isNull();
-    assertThat(ruled.refusalOf(old)).contains("start a newer version");
-    assertThat(ruled.hello(1, Lane.LOG).getVersionLow())
-        .as("what the old one refuses")
-        .isEqualTo(9);
-    assertThat(ruled.refusalOf(identity(1).hello(2, Lane.LOG))).isNull();
+  void aPeerBelowTheOldestServedLevelIsToldHowToUpgrade() {
+    Hello.Builder hello = identity(1).hello(2, Lane.LOG).toBuilder().setVersionLow(8);
+    assertThat(identity(2).refusalOf(hello.setVersionHigh(14).build())).isNull();
+    assertThat(identity(2).refusalOf(hello.setVersionHigh(13).build()))
+        .contains("older than 0.9", "upgrade them together", "to 0.9 first");
+    assertThat(identity(2).hello(1, Lane.LOG).getVersionLow()).as("what 0.8 refuses").isEqualTo(14);
+  }
+
+  @Test
+  void aPeerIsRefusedFromTheProposalOfALevelThatItLacks() {
+    RequiredLevel required = new RequiredLevel(() -> FeatureLevel.V0_1);
+    PeerIdentity two =
+        new PeerIdentity(CLUSTER, new UUID(2, 2), 2, DISK, at(NOWHERE), required, "");
+    Hello old = identity(1).hello(2, Lane.LOG).toBuilder().setVersionHigh(14).build();
+
+    Runnable failed = required.hold(FeatureLevel.V0_10);
+    assertThat(two.refusalOf(old)).contains("runs version 0.9", "start a newer version");
+    failed.run();
+    assertThat(two.refusalOf(old)).isNull();
   }
 
   @Test

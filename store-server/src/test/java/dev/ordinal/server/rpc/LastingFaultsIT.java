@@ -17,7 +17,6 @@ import dev.ordinal.client.PoolWatch;
 import dev.ordinal.client.Subscription;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.server.testing.FaultyNetwork;
 import dev.ordinal.server.testing.HeldLog;
 import dev.ordinal.server.testing.HeldState;
@@ -145,8 +144,6 @@ class LastingFaultsIT {
     follower = cluster.aFollower();
     writer = at(leader).commitTimeout(Duration.ofMinutes(1)).build();
     reader = at(follower).readTimeout(Duration.ofSeconds(4)).build();
-    await()
-        .until(() -> cluster.server(leader).api().head().settings().level() == FeatureLevel.NEWEST);
     mirror = reader.mirror(NODES);
     watch = reader.watchPools(NODES);
     reader.subscribe(

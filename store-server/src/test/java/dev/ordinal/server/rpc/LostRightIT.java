@@ -245,7 +245,7 @@ class LostRightIT {
       RpcCall.Backend backend =
           new RpcCall.Backend(
               server.api(),
-              new Authorizer(unruled, _ -> List.of(), ShareSettings.NONE),
+              new Authorizer(unruled, ShareSettings.NONE),
               leaders,
               new ReadPool(0, 1, outbound),
               new Replies(_ -> {}));

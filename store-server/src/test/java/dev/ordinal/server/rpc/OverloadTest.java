@@ -13,7 +13,6 @@ import com.google.common.util.concurrent.ListenableFuture;
 import com.google.protobuf.Message;
 import com.google.rpc.RetryInfo;
 import dev.ordinal.consensus.core.Quota;
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.proto.store.v1.CommitFrame;
 import dev.ordinal.proto.store.v1.CommitReplyFrame;
 import dev.ordinal.proto.store.v1.NotAccepted;
@@ -57,8 +56,6 @@ class OverloadTest {
   @BeforeAll
   void start(@TempDir Path folder) {
     cluster = TestCluster.start(folder, 1, OverloadTest::narrow);
-    // The command that raises the level would fill the queue together with a tick of the clock.
-    await().until(() -> cluster.server(1).api().head().settings().level() == FeatureLevel.NEWEST);
   }
 
   @AfterAll

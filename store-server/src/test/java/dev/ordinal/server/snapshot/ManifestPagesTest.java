@@ -33,18 +33,6 @@ class ManifestPagesTest {
   }
 
   @Test
-  void aSenderThatKnowsNoPagesIsUnderstood() throws IOException {
-    SnapshotManifest whole = manifest("id", 5_000);
-    assertThat(ManifestPages.collect(REQUEST, _ -> whole)).isEqualTo(whole);
-  }
-
-  @Test
-  void aReceiverThatKnowsNoPagesGetsAllFiles() {
-    SnapshotManifest whole = manifest("id", 5_000);
-    assertThat(ManifestPages.answer(REQUEST, whole)).isEqualTo(whole);
-  }
-
-  @Test
   void pagesOfTwoSnapshotsAreNotJoined() {
     assertThatThrownBy(() ->
             ManifestPages.collect(

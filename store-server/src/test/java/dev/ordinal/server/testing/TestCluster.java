@@ -69,10 +69,14 @@ public final class TestCluster implements AutoCloseable {
       Formatting.founder(cluster.dir(node), cluster.id, node, cluster.members, Profile.SMALL);
       cluster.start(node, stores.apply(node));
     }
-    // Plain gRPC does not repeat a request that comes before the newest feature level.
     cluster.replicas.awaitFeatures();
     int _ = cluster.awaitLeader();
     return cluster;
+  }
+
+  /** Replicas that the caller formats and starts. */
+  public static TestCluster unformatted(Path folder, int replicas) {
+    return new TestCluster(folder, loopback(replicas), UnaryOperator.identity());
   }
 
   /** Starts replicas on the directories that {@code making} fills, and waits until one leads. */

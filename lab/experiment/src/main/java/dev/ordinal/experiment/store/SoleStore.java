@@ -9,6 +9,7 @@ import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.retention.RetentionChange;
 import dev.ordinal.journal.retention.RetentionPolicy;
+import dev.ordinal.journal.settings.StoreSettings;
 import dev.ordinal.journal.state.Applied;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.state.StateMachine;
@@ -34,7 +35,8 @@ public final class SoleStore {
    */
   private static final Horizon.Limits LIMITS = new Horizon.Limits(1 << 15, 64L << 20);
 
-  private final StateStore state = RowStateStore.inMemory(Head.initial(HISTORY, LIMITS));
+  private final StateStore state =
+      RowStateStore.inMemory(Head.initial(HISTORY, LIMITS).under(StoreSettings.NEWEST));
   private final StateMachine machine = StateMachine.open(state);
 
   /** An empty store. Its policy keeps little, so that the past goes in small generations. */
@@ -63,8 +65,9 @@ public final class SoleStore {
 
   /** Deletes old history, as days of virtual time would not fit into memory. */
   private void collect() {
-    Outcome _ = apply(new Command.Retain(new RetentionChange.MoveFloor(lastOrder())));
-    boolean _ = state.collect(state.head().horizon().order());
+    long horizon = machine.head().horizon().order();
+    Outcome _ = apply(new Command.Retain(new RetentionChange.MoveFloor(horizon)));
+    boolean _ = state.collect(horizon);
     long _ = state.flush();
   }
 

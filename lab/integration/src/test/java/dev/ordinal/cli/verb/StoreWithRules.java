@@ -1,14 +1,11 @@
 package dev.ordinal.cli.verb;
 
-import static org.awaitility.Awaitility.await;
-
 import dev.ordinal.backup.BackupMain;
 import dev.ordinal.cli.OrdinalMain;
 import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.ClientBuilder;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.server.testing.AccessChanges;
 import dev.ordinal.server.testing.TestCluster;
 import dev.ordinal.server.testing.TokenMint;
@@ -42,14 +39,6 @@ final class StoreWithRules implements AutoCloseable {
     this.folder = folder;
     this.store = TestCluster.start(folder.resolve("store"), 1);
     store.awaitLeader();
-    // Records have a time only from this level on.
-    try (OrdinalClient early = OrdinalClient.builder(store.addresses()).build()) {
-      await()
-          .until(() ->
-              FeatureLevel.NEWEST
-                  .version()
-                  .equals(early.health(address()).orElseThrow().featureLevel()));
-    }
     AccessChanges.add(store.channel(1), List.of(mint.rule()));
     AccessChanges.add(store.channel(1), AccessChanges.administeredBy("boss"));
     this.administrator = as("boss").build();

@@ -33,7 +33,7 @@ public final class Fingerprint {
       case Event.Received(int from, Message message) -> mix(2, from, of(message));
       case Event.PeerLost(int member) -> mix(3, member);
       case Event.PeerMet(int node) -> mix(10, node);
-      case Event.Proposed(long ticket, var commands, _) -> mix(4, ticket, commands.hashCode());
+      case Event.Proposed(long ticket, var commands) -> mix(4, ticket, commands.hashCode());
       case Event.ReadRequested(long ticket, long deadline) -> mix(5, ticket, deadline);
       case Event.DeadlinesCame(long now) -> mix(31, now);
       case Event.LeaseLooked(long tick) -> mix(30, tick);

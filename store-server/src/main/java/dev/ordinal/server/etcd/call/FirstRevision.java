@@ -1,10 +1,8 @@
 package dev.ordinal.server.etcd.call;
 
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Snapshot;
 import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.Errors;
-import dev.ordinal.server.error.RequestFailure;
 import dev.ordinal.server.forward.WriteCallback;
 import dev.ordinal.server.read.ReadDeadline;
 import dev.ordinal.server.rpc.call.RefusableCall;
@@ -13,9 +11,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Delays calls until the store can serve etcd's API. That needs feature level 0.3, and revision 1:
- * an empty etcd is at 1, and Kubernetes takes 0 for an error. So the first call to an empty store
- * commits an empty transaction. A store that etcd's clients never use is not changed.
+ * Delays calls until the store is at revision 1: an empty etcd is at 1, and Kubernetes takes 0 for
+ * an error. So the first call to an empty store commits an empty transaction. A store that etcd's
+ * clients never use is not changed.
  */
 final class FirstRevision {
   private static final long POLL_MILLIS = 20;
@@ -29,14 +27,10 @@ final class FirstRevision {
   }
 
   boolean isReached() {
-    if (!reached && hasLevel() && backend.store().lastOrder() > 0) {
+    if (!reached && backend.store().lastOrder() > 0) {
       reached = true;
     }
     return reached;
-  }
-
-  private boolean hasLevel() {
-    return backend.store().head().settings().level().isAtLeast(FeatureLevel.V0_3);
   }
 
   /** Runs {@code start} on {@code loop} as soon as it is reached, or refuses the call. */
@@ -49,23 +43,15 @@ final class FirstRevision {
     if (isReached()) {
       start.run();
     } else if (end.left().isZero()) {
-      call.refuse(whyNot());
+      call.refuse(Errors.of(ErrorReason.NOT_LEADER, "no leader is known"));
     } else if (!call.isCancelled()) {
       commitIfEmpty();
       var _ = loop.schedule(() -> poll(call, loop, start, end), POLL_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
-  private RequestFailure whyNot() {
-    return hasLevel() || !backend.store().hasLeader()
-        ? Errors.of(ErrorReason.NOT_LEADER, "no leader is known")
-        : Errors.of(
-            ErrorReason.OLDER_NODES,
-            "etcd's API needs feature level 0.3; upgrade and start all nodes, or remove them");
-  }
-
   private void commitIfEmpty() {
-    if (!hasLevel() || !writing.compareAndSet(false, true)) {
+    if (!writing.compareAndSet(false, true)) {
       return;
     }
     Snapshot empty = new Snapshot(backend.store().head().history(), 0);

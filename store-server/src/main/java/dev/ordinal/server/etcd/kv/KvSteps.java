@@ -4,7 +4,6 @@ import com.google.rpc.Code;
 import dev.ordinal.journal.outcome.GroupOutcome;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.outcome.Refusal;
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Limits;
@@ -26,6 +25,13 @@ import org.jspecify.annotations.Nullable;
  * does not exist, and the refusal of that lease becomes the read's error.
  */
 public final class KvSteps {
+  private static final String KEYS_ALLOWED =
+      "at most "
+          + Limits.BULK_KEYS_MAX
+          + " keys with "
+          + (Limits.BULK_KEY_BYTES_MAX >> 20)
+          + " MiB, and no setting raises that";
+
   private final long negativeLease;
   private final long compactedLease;
   private final long futureLease;
@@ -115,7 +121,7 @@ public final class KvSteps {
   }
 
   /** The error for a refused transaction; null if it has no special one. */
-  public @Nullable EtcdFailure failure(Outcome.Refused refused, FeatureLevel level) {
+  public @Nullable EtcdFailure failure(Outcome.Refused refused) {
     if (!(refused.groups().getFirst() instanceof GroupOutcome.Rejected(Refusal refusal))) {
       return null;
     }
@@ -137,24 +143,14 @@ public final class KvSteps {
           Code.RESOURCE_EXHAUSTED,
           lease == 0
               ? "the store has as many leased keys as its --profile allows; let some expire"
-              : "a lease may have %s; use another lease".formatted(keysAllowed(level)));
+              : "a lease may have %s; use another lease".formatted(KEYS_ALLOWED));
     }
     if (refusal instanceof Refusal.RangeTooLarge _) {
       return EtcdFailure.own(
           Code.INVALID_ARGUMENT,
           "a request with writes may delete or compare %s; split it into smaller ranges"
-              .formatted(keysAllowed(level)));
+              .formatted(KEYS_ALLOWED));
     }
     return refusal instanceof Refusal.GuardFailed ? EtcdError.KEY_NOT_FOUND.failure() : null;
-  }
-
-  private static String keysAllowed(FeatureLevel level) {
-    return level.isAtLeast(FeatureLevel.V0_4)
-        ? "at most "
-            + Limits.BULK_KEYS_MAX
-            + " keys with "
-            + (Limits.BULK_KEY_BYTES_MAX >> 20)
-            + " MiB, and no setting raises that"
-        : "at most " + Limits.STANDARD.operationsMax() + " keys until all nodes run version 0.4";
   }
 }

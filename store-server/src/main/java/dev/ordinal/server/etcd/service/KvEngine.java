@@ -204,9 +204,7 @@ public final class KvEngine {
         replay(changed ? order - 1 : order, path, changed);
       } else {
         EtcdFailure known =
-            outcome instanceof Outcome.Refused refused
-                ? steps.failure(refused, store.head().settings().level())
-                : null;
+            outcome instanceof Outcome.Refused refused ? steps.failure(refused) : null;
         throw known == null ? call.unexpected(outcome) : known;
       }
     }

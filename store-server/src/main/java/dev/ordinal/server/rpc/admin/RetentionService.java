@@ -4,7 +4,6 @@ import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.codec.RetentionCodec;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.retention.Hold;
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.store.CollectionFigures;
 import dev.ordinal.proto.store.v1.ChangeRetentionRequest;
@@ -16,19 +15,15 @@ import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.rpc.call.RpcCall;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 
 /** The service {@code ordinal.store.v1.Retention}. */
 public final class RetentionService {
   private final Journal journal;
   private final int node;
-  private final Function<FeatureLevel, List<Integer>> nodesLacking;
 
-  public RetentionService(
-      Journal journal, int node, Function<FeatureLevel, List<Integer>> nodesLacking) {
+  public RetentionService(Journal journal, int node) {
     this.journal = journal;
     this.node = node;
-    this.nodesLacking = nodesLacking;
   }
 
   public void change(ChangeRetentionRequest request, RpcCall<RetentionReply> call) {
@@ -46,13 +41,9 @@ public final class RetentionService {
         });
   }
 
-  private Command.Builder setQuota(ChangeRetentionRequest request) {
+  private static Command.Builder setQuota(ChangeRetentionRequest request) {
     if (request.hasChange()) {
       throw Errors.malformed("a request changes retention or sets the quota, not both");
-    }
-    List<Integer> older = nodesLacking.apply(FeatureLevel.V0_3);
-    if (!older.isEmpty()) {
-      throw Errors.olderNodes(older, FeatureLevel.V0_3);
     }
     return Command.newBuilder()
         .setSettings(SettingsChange.newBuilder().setQuotaBytes(request.getSetQuota().getBytes()));

@@ -2,7 +2,6 @@ package dev.ordinal.server.rpc.auth;
 
 import dev.ordinal.journal.codec.CommandEncoder;
 import dev.ordinal.journal.outcome.Outcome;
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.proto.admin.v1.ChangeAccessReply;
@@ -88,7 +87,6 @@ public final class AccessService {
       return;
     }
     requireRoom(change, subject(call));
-    requireLevel(resolved.level());
     Revocations revoked = policy.revoked().after(change);
     if (!revoked.equals(policy.revoked())) {
       writes.add(revoked.write());
@@ -199,13 +197,6 @@ public final class AccessService {
           ("the store would have %d rules of %d bytes; beyond %d rules or %d bytes only an"
                   + " administrator of all keys adds more: revoke some first")
               .formatted(rules.size(), bytes, DELEGATED_RULES_MAX, DELEGATED_RULE_BYTES_MAX));
-    }
-  }
-
-  private void requireLevel(FeatureLevel level) {
-    List<Integer> older = access.heldUpBy(level);
-    if (!older.isEmpty()) {
-      throw Errors.olderNodes(older, level);
     }
   }
 }

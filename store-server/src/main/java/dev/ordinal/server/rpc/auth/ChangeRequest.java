@@ -1,6 +1,5 @@
 package dev.ordinal.server.rpc.auth;
 
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.proto.admin.v1.AccessRule;
 import dev.ordinal.proto.admin.v1.ChangeAccessRequest;
 import dev.ordinal.server.access.Rule;
@@ -24,7 +23,6 @@ final class ChangeRequest {
   private final Map<Rule, String> add = new LinkedHashMap<>();
   private final Set<Rule> remove = new LinkedHashSet<>();
   private final List<String> skippedKeys = new ArrayList<>();
-  private FeatureLevel levelOfKeys = FeatureLevel.V0_2;
 
   /** Throws {@link RequestFailure} if {@code request} is invalid. */
   ChangeRequest(ChangeAccessRequest request, AccessPolicy policy) {
@@ -38,12 +36,6 @@ final class ChangeRequest {
 
   RuleChange change() {
     return new RuleChange(policy.rows(), add, remove);
-  }
-
-  /** The level from which all replicas can use the rules and keys that are added. */
-  FeatureLevel level() {
-    FeatureLevel ofRules = RuleChange.levelOf(add.keySet());
-    return ofRules.isAtLeast(levelOfKeys) ? ofRules : levelOfKeys;
   }
 
   /** A sentence for each key of a set that does not verify tokens. */
@@ -74,19 +66,9 @@ final class ChangeRequest {
   /** A key that gets an issuer must stop accepting the tokens of other issuers. */
   private void add(TrustedKey key) {
     add.put(key.rule(), key.row());
-    FeatureLevel level = levelOf(key);
-    levelOfKeys = level.isAtLeast(levelOfKeys) ? level : levelOfKeys;
     TrustedKey forAnyIssuer = policy.keys().get(new Rule.Signer(key.rule().name()));
     if (key.rule().hasIssuer() && forAnyIssuer != null && areSame(key, forAnyIssuer)) {
       remove.add(forAnyIssuer.rule());
-    }
-  }
-
-  private static FeatureLevel levelOf(TrustedKey key) {
-    try {
-      return SigningKey.parse(key.jwk()).level();
-    } catch (SigningKey.Unusable e) {
-      throw new IllegalStateException("a key file returns only usable keys", e);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.ordinal.server.rpc.backup;
 
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.proto.backup.v1.BackupGrpc;
 import dev.ordinal.proto.backup.v1.BasePart;
 import dev.ordinal.proto.backup.v1.BaseRequest;
@@ -8,6 +9,8 @@ import dev.ordinal.proto.backup.v1.FollowRequest;
 import dev.ordinal.proto.backup.v1.TrackReply;
 import dev.ordinal.proto.backup.v1.TrackRequest;
 import dev.ordinal.server.data.DataFolder;
+import dev.ordinal.server.error.ErrorReason;
+import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.outbound.TrafficClass;
 import dev.ordinal.server.read.ReadConsistency;
 import dev.ordinal.server.rpc.call.ConcurrencyLimit;
@@ -53,7 +56,7 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
   private void beginBase(BaseRequest request, long beganMillis, RpcCall<BasePart> call) {
     boolean _ = ContinuityCheck.require(request.getEnd(), folder);
     BaseStream base =
-        new BaseStream(folder, beganMillis, KnownLevel.of(request.getKnownFeatureLevel()));
+        new BaseStream(folder, beganMillis, knownLevel(request.getKnownFeatureLevel()));
     send(base.header(), base, call);
   }
 
@@ -82,8 +85,20 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
     boolean _ = ContinuityCheck.require(request.getEnd(), folder);
     ChangeStream changes =
         new ChangeStream(
-            folder, request.getAfterOrder(), KnownLevel.of(request.getKnownFeatureLevel()));
+            folder, request.getAfterOrder(), knownLevel(request.getKnownFeatureLevel()));
     new FollowCall(call, changes, request.getHistory(), timer).round();
+  }
+
+  /** The highest level that the caller can restore. Without a number, that is the oldest one. */
+  private static FeatureLevel knownLevel(int number) {
+    FeatureLevel oldest = FeatureLevel.OLDEST_SERVED;
+    if (number > 0 && number < oldest.number()) {
+      throw Errors.of(
+          ErrorReason.BACKUP_PROGRAM_TOO_OLD,
+          "this backup program is too old: use version %s or newer, with the same destination"
+              .formatted(oldest.version()));
+    }
+    return FeatureLevel.of(Math.clamp(number, oldest.number(), FeatureLevel.NEWEST.number()));
   }
 
   /** It reads first, because the backup may have come from a replica that applies sooner. */

@@ -2,7 +2,6 @@ package dev.ordinal.server.rpc.backup;
 
 import dev.ordinal.journal.backup.BackupHolds;
 import dev.ordinal.journal.outcome.Outcome;
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.proto.backup.v1.BackupHold;
 import dev.ordinal.proto.backup.v1.CompletedBackup;
@@ -41,7 +40,7 @@ final class BackupTracking {
       release.getRetentionBuilder().getReleaseHoldBuilder().setName(name);
       commands.add(release);
     }
-    if (request.hasCompleted() && head.settings().level().isAtLeast(FeatureLevel.V0_3)) {
+    if (request.hasCompleted()) {
       commands.add(noteBackup(request.getCompleted()));
       reply.setRecorded(true);
     }

@@ -5,6 +5,7 @@ import dev.ordinal.journal.backup.StateHasher;
 import dev.ordinal.journal.codec.BackupCodec;
 import dev.ordinal.journal.record.Interlude;
 import dev.ordinal.journal.record.SideEffects.Tie;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.store.PageLimit;
@@ -34,7 +35,6 @@ final class BaseStream {
   private static final int ENTRY_BYTES = 48;
 
   private final DataFolder folder;
-  private final KnownLevel known;
   private final long order;
   private final BaseHeader header;
   private final StateHasher hasher;
@@ -44,13 +44,12 @@ final class BaseStream {
   private @Nullable Key nextKey = Key.EMPTY;
 
   /** Takes the present state of {@code folder}, and may block meanwhile. */
-  BaseStream(DataFolder folder, long completeAtMillis, KnownLevel known) {
+  BaseStream(DataFolder folder, long completeAtMillis, FeatureLevel known) {
     SavedState saved = folder.state().saved();
     Head head = saved.head();
     Interlude.Settings settings =
-        known.shown(new Interlude.Settings(head.settings(), head.retention()));
+        new Interlude.Settings(head.settings(), head.retention()).shownAt(known);
     this.folder = folder;
-    this.known = known;
     this.order = head.order().order();
     this.hasher = new StateHasher(settings, saved.leases());
     this.leases = new ArrayDeque<>(saved.leases());
@@ -115,9 +114,6 @@ final class BaseStream {
 
   private ByteString rowsFrom(Key from) {
     ScanPage page = folder.journal().reader().scan(new KeyRange(from, null), order, PAGE);
-    page.rows()
-        .forEach(
-            row -> known.require(KnownLevel.neededBy(row.key(), row.version().state()), order));
     nextKey = page.resumeAt();
     page.rows().stream().filter(row -> !Roster.ROWS.contains(row.key())).forEach(hasher::add);
     return BackupCodec.encodeRows(page.rows());

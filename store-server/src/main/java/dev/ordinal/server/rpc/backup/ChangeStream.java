@@ -12,7 +12,6 @@ import dev.ordinal.journal.state.LatestInterlude;
 import dev.ordinal.proto.backup.v1.Change;
 import dev.ordinal.proto.backup.v1.ChangeBatch;
 import dev.ordinal.proto.backup.v1.ChangeList;
-import dev.ordinal.proto.backup.v1.ReplicatedSettings;
 import dev.ordinal.server.data.DataFolder;
 import dev.ordinal.server.error.Errors;
 import java.util.ArrayDeque;
@@ -26,7 +25,7 @@ final class ChangeStream {
   private static final long NO_SLOT = -1;
 
   private final DataFolder folder;
-  private final KnownLevel known;
+  private final FeatureLevel known;
 
   /** Records that were read and did not fit into the last batch. */
   private final Deque<JournalRecord> ahead = new ArrayDeque<>();
@@ -37,7 +36,7 @@ final class ChangeStream {
   /** The slot through which the interlude after {@link #cursor} was sent. */
   private long sentSlot = NO_SLOT;
 
-  ChangeStream(DataFolder folder, long afterOrder, KnownLevel known) {
+  ChangeStream(DataFolder folder, long afterOrder, FeatureLevel known) {
     this.folder = folder;
     this.known = known;
     this.cursor = afterOrder;
@@ -60,11 +59,6 @@ final class ChangeStream {
     long bytes = 0;
     while (cursor < last && bytes < BATCH_BYTES) {
       JournalRecord record = nextRecord();
-      if (bytes > 0 && !known.level().isAtLeast(KnownLevel.neededBy(record))) {
-        // The caller gets all that it can restore, before the next batch fails.
-        ahead.addFirst(record);
-        break;
-      }
       bytes += add(record, list, head);
       if (record.origin().stamp().timeMillis() != 0) {
         times.accept(record.origin().stamp().timeMillis());
@@ -96,11 +90,6 @@ final class ChangeStream {
           Errors.retained(record.order(), head.order().order(), head.history()));
     }
     int bytes = add(side.before(), record.origin().slot(), list);
-    FeatureLevel needed = KnownLevel.neededBy(record);
-    if (needed.isAtLeast(FeatureLevel.V0_7)) {
-      known.require(needed, record.order());
-      bytes += addLevel(needed, record.origin().slot(), list);
-    }
     Change change =
         BackupCodec.toMessage(side.leases(), side.ties())
             .setOrder(record.order())
@@ -112,18 +101,6 @@ final class ChangeStream {
     return bytes + change.getSerializedSize();
   }
 
-  /** An older program may have saved the base, or the rise of the level, as its own level. */
-  private int addLevel(FeatureLevel level, long slot, ChangeList.Builder list) {
-    Change change =
-        Change.newBuilder()
-            .setOrder(cursor)
-            .setSlot(slot)
-            .setSettings(ReplicatedSettings.newBuilder().setFeatureLevel(level.number()))
-            .build();
-    list.addChanges(change);
-    return change.getSerializedSize();
-  }
-
   private int add(Interlude interlude, long slot, ChangeList.Builder list) {
     if (interlude.isEmpty()) {
       return 0;
@@ -132,7 +109,8 @@ final class ChangeStream {
     Interlude shown =
         settings == null
             ? interlude
-            : new Interlude(interlude.leases(), interlude.listsAllLeases(), known.shown(settings));
+            : new Interlude(
+                interlude.leases(), interlude.listsAllLeases(), settings.shownAt(known));
     Change change = BackupCodec.toMessage(shown).setOrder(cursor).setSlot(slot).build();
     list.addChanges(change);
     return change.getSerializedSize();

@@ -53,8 +53,7 @@ class WatchLoopTest {
         Outbound outbound = new Outbound(loops.timer(), Outbound.PATIENCE);
         WatchLoop loop = new WatchLoop(cluster.server(1).api(), Long.MAX_VALUE, figures)) {
       StoreServer server = cluster.server(1);
-      Authorizer access =
-          new Authorizer(server.replica().journal(), _ -> List.of(), ShareSettings.NONE);
+      Authorizer access = new Authorizer(server.replica().journal(), ShareSettings.NONE);
       ReadPool pool = new ReadPool(0, 1, outbound);
       EtcdBackend backend =
           new EtcdBackend(

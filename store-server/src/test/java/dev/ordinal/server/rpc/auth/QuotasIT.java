@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.journal.Journal;
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Ownership;
 import dev.ordinal.proto.admin.v1.AccessGrpc;
 import dev.ordinal.proto.admin.v1.AccessRule;
@@ -111,8 +110,6 @@ class QuotasIT {
                     .addAdd(member("own", "*"))
                     .addAdd(AccessRule.newBuilder().setEnforced(Enforced.getDefaultInstance()))
                     .build());
-    Journal journal = cluster.server(1).replica().journal();
-    await().until(() -> journal.head().settings().level().isAtLeast(FeatureLevel.V0_3));
   }
 
   @AfterAll
@@ -405,8 +402,7 @@ class QuotasIT {
   /** Rules do not change any more, so that it does not matter who hears of them. */
   @Test
   void connections() {
-    Authorizer access =
-        new Authorizer(cluster.server(1).replica().journal(), _ -> List.of(), ShareSettings.NONE);
+    Authorizer access = new Authorizer(cluster.server(1).replica().journal(), ShareSettings.NONE);
     ServerTransportFilter arrivals = new ConnectionQuota(access);
     Principal greedy = new Principal("greedy", Long.MAX_VALUE, null);
     List<Attributes> connections = new ArrayList<>();
