@@ -69,13 +69,6 @@ public final class BaseSaver {
     BackupEnd end = BackupEnds.read(archive, listing);
     Hold hold = new Hold(archive.id() + "/" + purpose, end);
     try (BackupCalls.Replies parts = store.base(end)) {
-      // A replica of version 0.3 does not check the end.
-      if (hold.order < end.getReachedOrder()) {
-        throw Kind.CONFLICT.of(
-            "the store ends at order ID %,d, but %s has reached %,d. It was formatted again or"
-                + " rolled back; restore the backup, or name a new destination",
-            hold.order, archive, end.getReachedOrder());
-      }
       return copy(parts, listing.journalEnd().segment() + 1, hold);
     } finally {
       Retries.ifPossible(() -> store.release(hold.name));

@@ -45,8 +45,8 @@ public final class SourceStore implements AutoCloseable {
       return Optional.empty();
     }
     return Optional.of(
-        ("the store cannot prove that it continues %s: the digest of order ID %,d is gone, or the"
-                + " store runs version 0.3; if it was rolled back, name a new destination")
+        ("the store cannot prove that it continues %s: the digest of order ID %,d is gone;"
+                + " if the store was rolled back, name a new destination")
             .formatted(archive, end.getReachedOrder()));
   }
 

@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -63,25 +62,23 @@ public final class ImportVerb extends StoreVerb {
   /** The new keys of the file's pools and names. */
   private final Set<Key> poolsOfFile = new HashSet<>();
 
-  /** Null until a line uses pools. */
-  private @Nullable PoolLimits limits;
-
   private final NamedKeys expiring = new NamedKeys();
   private final NamedKeys freed = new NamedKeys();
   private final NamedKeys withoutTime = new NamedKeys();
   private final SharedTimes shared = new SharedTimes();
+  private boolean usesPools;
   private long keys;
 
   @Override
   ExitCode run(OrdinalClient client, Printer out) throws IOException {
     try (RereadInput input = RereadInput.open(file);
         PoolChanges pools = new PoolChanges(client, poolsOfFile::contains)) {
-      checkLines(client, input);
+      checkLines(input);
       TimeToLiveOption.requireNone(withoutTime, store);
       GuardedWriter writer = new GuardedWriter(client, Map.of("cause", "import"), shared);
       Applying.Differences differences =
           each -> {
-            if (limits != null && !dryRun) {
+            if (usesPools && !dryRun) {
               checkPools(client, input, writer);
             }
             SparedRows spared = new SparedRows(added);
@@ -120,13 +117,13 @@ public final class ImportVerb extends StoreVerb {
     }
   }
 
-  private void checkLines(OrdinalClient client, RereadInput input) throws IOException {
+  private void checkLines(RereadInput input) throws IOException {
     RowProgress checked = new RowProgress("keys checked", store::say);
     TimesToLive times = timeToLive.times();
     Consumer<RowLines.Line> check =
         line -> {
           checkTime(line, times);
-          checkLine(client, line);
+          checkLine(line);
         };
     RowLines.read(input.name(), input.first(), this::renamed, check.andThen(_ -> checked.run()));
     keys = checked.count();
@@ -141,14 +138,12 @@ public final class ImportVerb extends StoreVerb {
     }
   }
 
-  private void checkLine(OrdinalClient client, RowLines.Line line) {
+  private void checkLine(RowLines.Line line) {
     if (!line.usesPools()) {
       return;
     }
-    if (limits == null) {
-      limits = PoolLimits.of(client);
-    }
-    limits.check(line);
+    usesPools = true;
+    PoolLimits.check(line);
     if (line.content() instanceof Value value && value.pool().isPresent()) {
       poolsOfFile.add(line.key());
     }

@@ -7,7 +7,6 @@ import dev.ordinal.client.StoreMoment;
 import dev.ordinal.terminal.MomentArgument;
 import java.time.Instant;
 import java.util.Locale;
-import java.util.Optional;
 
 /** Finds and prints the moments of a store. */
 public final class Moments {
@@ -20,27 +19,15 @@ public final class Moments {
   }
 
   /**
-   * Finds a moment in the retained history of a store. A store of version 0.2 or older has no
-   * times, and finds only order IDs.
+   * Finds a moment in the retained history of a store.
    *
    * @throws OrdinalException if it is not there; the message says why
    */
   public static StoreMoment find(MomentArgument moment, OrdinalClient client) {
     return switch (moment) {
-      case MomentArgument.Latest() -> withTime(client.snapshot().order(), client);
-      case MomentArgument.AtOrder(long order) -> withTime(OrderId.of(order), client);
+      case MomentArgument.Latest() -> client.timeline().at(client.snapshot().order());
+      case MomentArgument.AtOrder(long order) -> client.timeline().at(OrderId.of(order));
       case MomentArgument.AtTime(Instant time) -> client.timeline().at(time);
     };
-  }
-
-  private static StoreMoment withTime(OrderId order, OrdinalClient client) {
-    try {
-      return client.timeline().at(order);
-    } catch (OrdinalException failure) {
-      if (failure.kind() != OrdinalException.Kind.INVALID) {
-        throw failure;
-      }
-      return new StoreMoment(order, Optional.empty());
-    }
   }
 }

@@ -3,7 +3,6 @@ package dev.ordinal.cli.verb;
 import dev.ordinal.cli.ExitCode;
 import dev.ordinal.cli.print.Printer;
 import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.client.ReplicaHealth;
 import dev.ordinal.client.ReplicaStatus;
 import dev.ordinal.client.StoreSpace;
 import dev.ordinal.common.Printable;
@@ -51,16 +50,10 @@ final class SpaceView {
       store.say(refusal.map(Reply::complaint).orElse("no replica leads"));
       return Reply.failureOf(replies);
     }
-    Optional<ReplicaHealth> health = client.health(leader.get().address());
-    if (health.isEmpty()) {
-      store.say("the leader runs a version without a quota: upgrade it to 0.3 or later");
-      return ExitCode.REFUSED;
-    }
-    StoreSpace space = health.get().space();
     if (bytes != null) {
       client.retention().setQuota(bytes);
-      space = client.health(leader.get().address()).map(ReplicaHealth::space).orElse(space);
     }
+    StoreSpace space = client.health(leader.get().address()).orElseThrow().space();
     String text = text(space);
     out.print(Json.of(space), () -> text);
     return ExitCode.OK;

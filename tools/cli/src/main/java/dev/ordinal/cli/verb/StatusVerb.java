@@ -19,7 +19,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -49,10 +48,9 @@ public final class StatusVerb extends StoreVerb {
       description = "Also show each replica's log, its free disk and feature level, and the quota.")
   private boolean verbose;
 
-  /** {@code health} is null for a replica of version 0.2 or older. */
-  private record Answer(ReplicaStatus status, @Nullable ReplicaHealth health) {
+  private record Answer(ReplicaStatus status, ReplicaHealth health) {
     static Answer of(OrdinalClient client, String address) {
-      return new Answer(client.status(address), client.health(address).orElse(null));
+      return new Answer(client.status(address), client.health(address).orElseThrow());
     }
   }
 
@@ -68,8 +66,8 @@ public final class StatusVerb extends StoreVerb {
       long floor,
       String digest,
       ReplicaStatus.Figures figures,
-      @Nullable String featureLevel,
-      SpaceView.@Nullable Json space,
+      String featureLevel,
+      SpaceView.Json space,
       @Nullable BackupView lastBackup) {
     static Standing of(Answer answer) {
       ReplicaStatus status = answer.status();
@@ -84,9 +82,9 @@ public final class StatusVerb extends StoreVerb {
           status.floor().value(),
           Shown.hex(status.digest()),
           status.figures(),
-          health == null ? null : health.featureLevel(),
-          health == null ? null : SpaceView.Json.of(health.space()),
-          health == null ? null : backupOf(health).orElse(null));
+          health.featureLevel(),
+          SpaceView.Json.of(health.space()),
+          backupOf(health).orElse(null));
     }
   }
 
@@ -175,8 +173,8 @@ public final class StatusVerb extends StoreVerb {
           log.decidedSlot(),
           log.appliedSlot(),
           log.diskBytes() >> 20,
-          health == null ? "-" : health.space().diskFreeBytes() >> 20,
-          health == null ? "-" : health.featureLevel());
+          health.space().diskFreeBytes() >> 20,
+          health.featureLevel());
     }
     if (answers(replies).stream().noneMatch(StatusVerb::leads)
         && replies.stream().noneMatch(Reply::refused)) {
@@ -184,7 +182,7 @@ public final class StatusVerb extends StoreVerb {
     }
     answers(replies).stream()
         .sorted(Comparator.comparing(answer -> !leads(answer)))
-        .flatMap(answer -> Stream.ofNullable(answer.health()))
+        .map(Answer::health)
         .findFirst()
         .ifPresent(health -> addHealth(health, lines));
     lines.addFirst(table.text());

@@ -108,26 +108,11 @@ class RowLinesTest {
   }
 
   @Test
-  void anOlderStoreTakesNoOvercommittedPool() throws IOException {
-    String text =
-        "{'key':'a','pool':{'capacity':{},'used':{'gpu':1},'overcommitted':true}}"
-            .replace('\'', '"');
+  void aPoolThatTheStoreWouldRefuseIsFoundBeforeAnImport() throws IOException {
+    String text = "{\"key\":\"%s\",\"pool\":{\"capacity\":{\"n\":1}}}".formatted("k".repeat(2046));
     RowLines.Line line = read(text.getBytes(StandardCharsets.UTF_8)).getFirst();
 
-    PoolLimits.NEWEST.check(line);
-    assertThatThrownBy(() -> PoolLimits.LEVEL_0_7.check(line)).hasMessageContaining("0.8");
-    assertThatThrownBy(() -> PoolLimits.BELOW_0_7.check(line)).hasMessageContaining("0.7");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"'amounts':{'cpu':1},'kind':'reservation'", "'kind':'name'"})
-  void anOlderStoreTakesNoReservationOrName(String fields) throws IOException {
-    String text =
-        "{'key':'a','value':'','expires':true,'allocations':[{'pool':'n'," + fields + "}]}";
-    RowLines.Line line = read(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8)).getFirst();
-
-    PoolLimits.NEWEST.check(line);
-    assertThatThrownBy(() -> PoolLimits.LEVEL_0_8.check(line)).hasMessageContaining("0.9");
+    assertThatThrownBy(() -> PoolLimits.check(line)).hasMessageContaining("2,048");
   }
 
   @ParameterizedTest

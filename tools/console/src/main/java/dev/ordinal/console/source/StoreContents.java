@@ -29,12 +29,12 @@ public record StoreContents(HistoryId history, Timeline.@Nullable Span retained)
             .orElse(null));
   }
 
-  /** A store of release 0.2.0 calls a request that it does not know invalid. */
+  /** Returns {@code otherwise} if the caller lacks the right. */
   public static <T> T unlessRefused(Supplier<T> read, T otherwise) {
     try {
       return read.get();
     } catch (OrdinalException e) {
-      if (e.kind() == OrdinalException.Kind.REFUSED || e.kind() == OrdinalException.Kind.INVALID) {
+      if (e.kind() == OrdinalException.Kind.REFUSED) {
         return otherwise;
       }
       throw e;

@@ -117,7 +117,7 @@ public final class StoreMonitor {
     try {
       ReplicaStatus status = client.status(address);
       return new ReplicaLine(
-          status.node(), address, status, client.health(address).orElse(null), null);
+          status.node(), address, status, client.health(address).orElseThrow(), null);
     } catch (OrdinalException | IllegalArgumentException e) {
       return new ReplicaLine(node, address, null, null, e.getMessage());
     }
