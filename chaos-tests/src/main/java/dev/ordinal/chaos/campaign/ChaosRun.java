@@ -16,7 +16,6 @@ import dev.ordinal.chaos.load.Load;
 import dev.ordinal.chaos.load.RecordedLoad;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
-import dev.ordinal.journal.settings.FeatureLevel;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -141,28 +140,13 @@ public final class ChaosRun {
 
   /** Clients go on while the backup is checked, so that its last base is taken under load. */
   private void strikeAndHeal() throws IOException, InterruptedException {
-    try (BackupWatch backup =
-        servesBackups() ? new BackupWatch(scene.cluster().addresses()) : null) {
-      if (backup != null) {
-        backup.awaitOrder(load.lastAcknowledged());
-      }
+    scene.awaitHealthy();
+    try (BackupWatch backup = new BackupWatch(scene.cluster().addresses())) {
+      backup.awaitOrder(load.lastAcknowledged());
       strikeAll(backup);
       heal();
-      if (backup != null) {
-        backup.check(findings);
-      }
+      backup.check(findings);
     }
-  }
-
-  /** A run may begin with replicas of a version before 0.3. */
-  private boolean servesBackups() {
-    scene.awaitHealthy();
-    return scene
-        .operator()
-        .health(scene.cluster().addresses().getFirst())
-        .filter(health -> !health.featureLevel().equals(FeatureLevel.V0_1.version()))
-        .filter(health -> !health.featureLevel().equals(FeatureLevel.V0_2.version()))
-        .isPresent();
   }
 
   private void brokeOff(Exception failure, SystemLoad systemLoad) {
@@ -183,7 +167,7 @@ public final class ChaosRun {
   }
 
   /** Injects each fault once, and repeats them until the time is over. */
-  private void strikeAll(@Nullable BackupWatch backup) throws IOException, InterruptedException {
+  private void strikeAll(BackupWatch backup) throws IOException, InterruptedException {
     long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(scenario.seconds());
     Deque<Fault> next = shuffled();
     boolean allStruck = false;
@@ -208,7 +192,7 @@ public final class ChaosRun {
     return new ArrayDeque<>(faults);
   }
 
-  private void strikeLasting(Fault fault, @Nullable BackupWatch backup)
+  private void strikeLasting(Fault fault, BackupWatch backup)
       throws IOException, InterruptedException {
     long start = load.lastAcknowledged();
     try (ViewWatch views = new ViewWatch(scene.cluster().addresses(), start, backup)) {

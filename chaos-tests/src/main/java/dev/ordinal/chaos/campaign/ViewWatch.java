@@ -7,17 +7,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.awaitility.core.ConditionTimeoutException;
-import org.jspecify.annotations.Nullable;
 
 /** Checks that subscriptions, mirrors, pool watches and the backup advance during one fault. */
 final class ViewWatch implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private final Views views;
-  private final @Nullable BackupWatch backup;
+  private final BackupWatch backup;
 
   /** Opens new views, so that earlier faults have not moved them off any replica. */
-  ViewWatch(List<String> addresses, long order, @Nullable BackupWatch backup) {
+  ViewWatch(List<String> addresses, long order, BackupWatch backup) {
     this.views = new Views(addresses, order);
     this.backup = backup;
   }
@@ -35,7 +34,7 @@ final class ViewWatch implements AutoCloseable {
 
   private List<String> behind(long order) {
     List<String> behind = new ArrayList<>(views.behind(order));
-    if (backup != null && !backup.hasReached(order)) {
+    if (!backup.hasReached(order)) {
       behind.add("the backup");
     }
     return behind;

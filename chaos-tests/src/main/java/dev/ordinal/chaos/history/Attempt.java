@@ -20,17 +20,18 @@ final class Attempt {
    * What is given stays as it is.
    *
    * @param before by key, null where nothing is left
+   * @param postpones whether this is the second try, which meets the demands at the end
    */
   Attempt(
       HistoryReplay state,
       NavigableMap<String, @Nullable SeenContent> before,
       Claims claimed,
       Option option,
-      PoolRules rules) {
+      boolean postpones) {
     this.draft = new TreeMap<>(before);
     this.rows = new DraftRows(state, draft);
     this.claims = claimed.copy();
-    this.demands = new DraftDemands(new DraftRows(state, before), rows, rules, option);
+    this.demands = new DraftDemands(new DraftRows(state, before), rows, postpones, option);
     option.conditions().forEach(this::require);
     option.changes().forEach(this::perform);
     checkMet(demands.meetPostponed(PoolJudge.KEYS), "the postponed demands");

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 final class DraftDemands {
   private final DraftRows start;
   private final DraftRows rows;
-  private final PoolRules rules;
+  private final boolean postpones;
   private final boolean forces;
   private final Map<String, Wanted> postponed = new LinkedHashMap<>();
   private final Map<String, List<String>> placements = new TreeMap<>();
@@ -28,10 +28,10 @@ final class DraftDemands {
       List<SeenAllocation> made) {}
 
   /** {@code start} stays as it was before the alternative. */
-  DraftDemands(DraftRows start, DraftRows rows, PoolRules rules, Option option) {
+  DraftDemands(DraftRows start, DraftRows rows, boolean postpones, Option option) {
     this.start = start;
     this.rows = rows;
-    this.rules = rules;
+    this.postpones = postpones;
     this.forces =
         option.changes().stream()
             .flatMap(change -> change.demands().stream())
@@ -51,7 +51,7 @@ final class DraftDemands {
     placements.put(row, List.of());
     postponed.remove(row);
     postponed.put(row, new Wanted(row, demands, freed, new ArrayList<>()));
-    return rules == PoolRules.POSTPONED || meetPostponed(Range.of(row));
+    return postpones || meetPostponed(Range.of(row));
   }
 
   /** Drops the postponed demands of rows that no longer exist. */
@@ -91,10 +91,7 @@ final class DraftDemands {
     SeenAmounts amounts = demand.amounts();
     Predicate<String> isPool = key -> rows.content(key) instanceof SeenContent.Pool;
     Predicate<String> admits = isPool.and(key -> admits(key, amounts, credit(wanted, key)));
-    Predicate<String> fits =
-        rules == PoolRules.BELOW_0_9
-            ? admits
-            : isPool.and(key -> admits(key, amounts, SeenAmounts.NONE));
+    Predicate<String> fits = isPool.and(key -> admits(key, amounts, SeenAmounts.NONE));
     Predicate<String> reservable = isPool.and(key -> isReservable(key, amounts));
     return switch (demand.kind()) {
       case ORDINARY -> List.of(fits, admits);
@@ -124,10 +121,9 @@ final class DraftDemands {
             ? SeenAmounts.NONE
             : sumOf(wanted.freed, key).minus(sumOf(wanted.made, key));
     // No waiting row of the workloads has an ordinary allocation from a pool that can be reserved.
-    boolean isShared =
-        rules != PoolRules.BELOW_0_9 && !forces && rows.reservedOf(key).equals(SeenAmounts.NONE);
+    boolean isShared = !forces && rows.reservedOf(key).equals(SeenAmounts.NONE);
     SeenAmounts all = relief(key);
-    if (rules == PoolRules.POSTPONED) {
+    if (postpones) {
       return isShared ? all : own.min(all);
     }
     return isShared ? own.max(all) : own;

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,9 +35,6 @@ public final class JournalJudge {
   private final Knowledge knowledge;
   private final List<Anomaly> anomalies = new ArrayList<>();
   private long last;
-
-  /** A run may upgrade the store. Only a commit that needs level 0.9 shows that it is in force. */
-  private List<PoolRules> possibleRules = List.of(PoolRules.IN_ORDER, PoolRules.BELOW_0_9);
 
   private JournalJudge(History history) {
     this.history = history;
@@ -99,24 +95,12 @@ public final class JournalJudge {
     if (earlier != null) {
       add(Kind.TWICE, "%s stands at %d and at %d".formatted(entry.id(), earlier, last));
     }
-    if (commit.transaction().changes().stream().anyMatch(PoolRules::needLevel09)) {
-      possibleRules = List.of(PoolRules.IN_ORDER);
-    }
-    Trial trial =
-        trials(commit)
-            .filter(each -> anomaly(entry, commit.outcome(), each) == null)
-            .findFirst()
-            .orElseGet(() -> trials(commit).findFirst().orElseThrow());
+    Trial trial = new Trial(replay, claims, commit.transaction());
     Anomaly anomaly = anomaly(entry, commit.outcome(), trial);
     if (anomaly != null) {
       anomalies.add(anomaly);
     }
     claims = trial.claims();
-  }
-
-  private Stream<Trial> trials(SeenOperation.Commit commit) {
-    return possibleRules.stream()
-        .map(rules -> new Trial(replay, claims, commit.transaction(), rules));
   }
 
   private void checkEnd(JournalEntry entry) {
@@ -189,7 +173,7 @@ public final class JournalJudge {
       switch (operation) {
         case SeenOperation.Read read -> compare(read);
         case SeenOperation.Commit commit -> {
-          if (trials(commit).allMatch(trial -> trial.misfit() == null)
+          if (new Trial(replay, claims, commit.transaction()).misfit() == null
               && !tenures.mayBeOverFor(commit)) {
             add(Kind.WRONG_REFUSAL, "%s fits into the state at %d".formatted(commit, last));
           }

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 /** One transaction tried on a state, which stays as it is. */
 final class Trial {
   private final HistoryReplay state;
-  private final PoolRules rules;
   private final List<Integer> ways = new ArrayList<>();
   private final Map<String, List<String>> placements = new TreeMap<>();
   private NavigableMap<String, @Nullable SeenContent> draft = new TreeMap<>();
@@ -22,8 +21,7 @@ final class Trial {
   private @Nullable String obstacle;
 
   /** {@code claimed}: before it; stays as it is. */
-  Trial(HistoryReplay state, Claims claimed, SeenTransaction transaction, PoolRules rules) {
-    this.rules = rules;
+  Trial(HistoryReplay state, Claims claimed, SeenTransaction transaction) {
     this.state = state;
     this.claims = claimed;
     SeenChange.Gang gang = transaction.gang();
@@ -41,9 +39,9 @@ final class Trial {
   /** Does one thing in the first of {@code options} that fits, if one does. */
   private void perform(List<Option> options) {
     for (int way = 0; way < options.size(); way++) {
-      Attempt attempt = new Attempt(state, draft, claims, options.get(way), rules);
-      if (attempt.hasUnmetDemand() && rules == PoolRules.IN_ORDER) {
-        attempt = new Attempt(state, draft, claims, options.get(way), PoolRules.POSTPONED);
+      Attempt attempt = new Attempt(state, draft, claims, options.get(way), false);
+      if (attempt.hasUnmetDemand()) {
+        attempt = new Attempt(state, draft, claims, options.get(way), true);
       }
       if (attempt.misfit() == null) {
         draft = attempt.draft();

@@ -8,7 +8,6 @@ import dev.ordinal.chaos.history.JournalEntry;
 import dev.ordinal.chaos.history.Range;
 import dev.ordinal.chaos.history.SeenOperation;
 import dev.ordinal.chaos.workload.ClientPlan;
-import dev.ordinal.chaos.workload.PoolSupport;
 import dev.ordinal.chaos.workload.Workload;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
@@ -54,7 +53,7 @@ public final class EtcdLoad implements RecordedLoad {
     context =
         new LoadContext(
             addresses,
-            new Workload(chance.split(), () -> PoolSupport.NONE),
+            new Workload(chance.split(), () -> false),
             new Recorder(),
             new CountDownLatch(1));
     members = new EtcdMembers(endpoints);

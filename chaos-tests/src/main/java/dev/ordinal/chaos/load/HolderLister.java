@@ -12,7 +12,7 @@ import dev.ordinal.simulation.conditions.Chance;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A client that lists the holders of pools, and records each listing. It needs level 0.8. */
+/** A client that lists the holders of pools, and records each listing. */
 record HolderLister(int number, LoadContext context, Chance chance) {
   private static final long REST_MILLIS_MAX = 200;
 

@@ -9,28 +9,17 @@ import dev.ordinal.chaos.history.RegisterJudge;
 import dev.ordinal.chaos.history.SeenOperation;
 import dev.ordinal.chaos.history.Told;
 import dev.ordinal.chaos.workload.ClientPlan;
-import dev.ordinal.chaos.workload.PoolSupport;
 import dev.ordinal.chaos.workload.Workload;
 import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.client.OrdinalException;
-import dev.ordinal.client.ReplicaHealth;
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.simulation.conditions.Chance;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BinaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +42,6 @@ public final class Load implements RecordedLoad {
 
   private static final int LEASE_HOLDERS = 2;
   private static final int LOCKS = 40;
-  private static final long LEVEL_POLL_MILLIS_MAX = 200;
 
   /** Reads what there is in the end. */
   private static final int LAST_READER = 0;
@@ -80,25 +68,16 @@ public final class Load implements RecordedLoad {
    */
   public static Load start(List<String> addresses, int clients, long seed) {
     Chance chance = Chance.of(seed);
-    AtomicReference<PoolSupport> pools = new AtomicReference<>(PoolSupport.NONE);
-    Workload workload = new Workload(chance.split(), () -> Objects.requireNonNull(pools.get()));
+    Workload workload = new Workload(chance.split(), () -> true);
     Load load =
         new Load(
             new LoadContext(addresses, workload, new Recorder(), new CountDownLatch(1)), chance);
     load.begin(clients, chance);
     HolderLister lister = new HolderLister(++load.number, load.context, chance.split());
-    Chance later = chance.split();
     load.run(() -> {
-      load.followLevel(pools, PoolSupport.FULL, chance);
-      lister.run(); // The level is 0.8, or the run has ended.
+      lister.run();
       return null;
     });
-    if (PoolTerms.clientCanWait()) {
-      load.run(() -> {
-        load.followLevel(pools, PoolSupport.WAITING, later);
-        return null;
-      });
-    }
     return load;
   }
 
@@ -164,30 +143,6 @@ public final class Load implements RecordedLoad {
     }
     for (boolean waits : new boolean[] {false, true}) {
       run(new PoolWatchClient(nextNumber(ClientRole.POOL_WATCH), waits, context, chance.split()));
-    }
-  }
-
-  /** A run may begin with replicas of an older release, and upgrade them. */
-  private void followLevel(AtomicReference<PoolSupport> pools, PoolSupport wanted, Chance chance)
-      throws InterruptedException {
-    PoolSupport reached = PoolSupport.NONE;
-    while (reached != wanted && context.rest(chance, LEVEL_POLL_MILLIS_MAX)) {
-      PoolSupport found =
-          levelAt(chance.pick(context.addresses())).map(PoolSupport::at).orElse(PoolSupport.NONE);
-      reached = Collections.min(List.of(found, wanted));
-      pools.accumulateAndGet(reached, BinaryOperator.maxBy(Comparator.naturalOrder()));
-    }
-  }
-
-  private Optional<FeatureLevel> levelAt(String address) {
-    try {
-      String version =
-          lastReader.client().health(address).map(ReplicaHealth::featureLevel).orElse("");
-      return Stream.of(FeatureLevel.values())
-          .filter(level -> level.version().equals(version))
-          .findAny();
-    } catch (OrdinalException unanswered) {
-      return Optional.empty();
     }
   }
 

@@ -19,17 +19,10 @@ import dev.ordinal.client.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** The words of histories about pools in those of the Java client, and back. */
 final class PoolTerms {
   private PoolTerms() {}
-
-  /** Whether the client has reservations. A run may replace it with that of an earlier release. */
-  static boolean clientCanWait() {
-    return Stream.of(AllocationRequest.class.getMethods())
-        .anyMatch(method -> method.getName().equals("reserving"));
-  }
 
   static Operation operation(SeenChange.OnPools change) {
     Key key = ClientTerms.key(change.key());

@@ -2,7 +2,7 @@ package dev.ordinal.chaos.system;
 
 /** What the store and the clients of a run use. */
 enum Features {
-  /** The store stays at its first feature level. */
+  /** The log stays at its first feature level, so every restart replays it by the oldest rules. */
   FIRST_LEVEL,
   /** It reaches the newest level, and clients then send conditional transactions too. */
   CONDITIONS,

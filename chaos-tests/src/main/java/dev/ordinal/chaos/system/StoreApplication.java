@@ -6,7 +6,6 @@ import dev.ordinal.chaos.history.Range;
 import dev.ordinal.chaos.history.Reading;
 import dev.ordinal.chaos.history.SeenOperation;
 import dev.ordinal.chaos.history.Span;
-import dev.ordinal.chaos.workload.PoolSupport;
 import dev.ordinal.chaos.workload.Workload;
 import dev.ordinal.journal.backup.Beginnings;
 import dev.ordinal.journal.outcome.Outcome;
@@ -69,12 +68,7 @@ final class StoreApplication implements Application {
     RunContext opened = new RunContext(conditions, gateway, twins, outcomes, recorder);
     context = opened;
     Workload workload =
-        new Workload(
-            chance.split(),
-            () ->
-                features == Features.POOLS && opened.hasNewestLevel()
-                    ? PoolSupport.WAITING
-                    : PoolSupport.NONE);
+        new Workload(chance.split(), () -> features == Features.POOLS && opened.hasNewestLevel());
     SharedSession sessions = new SharedSession(opened, chance.split());
     for (int number = 1; number <= conditions.load().clients(); number++) {
       if (chance.oneIn(2)) {

@@ -13,7 +13,6 @@ import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.codec.CommandCodec;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.record.Digest;
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.store.MemoryDatabase;
 import dev.ordinal.journal.store.PageLimit;
@@ -142,7 +141,7 @@ final class StoreTwin implements Application.State {
 
   /** Compares the index of holders with the rows, wherever checkpoints and crashes have left it. */
   private void checkHolders() {
-    if (!journal.head().settings().level().isAtLeast(FeatureLevel.V0_8)) {
+    if (journal.head().settings().rules().lacksHolderIndex()) {
       return;
     }
     KeyRange keys = Terms.range(PoolJudge.KEYS);

@@ -57,7 +57,7 @@ final class Allocations {
     };
   }
 
-  /** Needs {@link PoolSupport#FULL}. It overcommits nodes, but never the quota. */
+  /** It overcommits nodes, but never the quota. */
   static ClientPlan drawAdjustment(Chance chance, SeenTenure tenure) {
     String job = job(chance);
     String node = chance.pick(NODES);

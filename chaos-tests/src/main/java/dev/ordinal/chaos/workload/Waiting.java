@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Adds the operations of feature level 0.9 to those of {@link Allocations}. Jobs reserve nodes and
- * start there, hold ports, move without their quota, and take each other's places.
+ * Adds reservations, names and moves to those of {@link Allocations}. Jobs reserve nodes and start
+ * there, hold ports, move without their quota, and take each other's places.
  */
 final class Waiting {
   private static final List<String> PORTS =

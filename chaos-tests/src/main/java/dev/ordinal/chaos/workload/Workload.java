@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Random;
-import java.util.function.Supplier;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,25 +57,23 @@ public final class Workload {
 
   private final KeyPool registers;
   private final KeyPool lists;
-  private final Supplier<PoolSupport> pools;
+  private final BooleanSupplier usesPools;
 
   /** Some that were granted; they may have ended. */
   private final Deque<Long> leases = new ArrayDeque<>();
 
-  /** It uses resource pools as far as {@code pools} says that the store supports them. */
-  public Workload(Chance chance, Supplier<PoolSupport> pools) {
-    this.pools = pools;
+  public Workload(Chance chance, BooleanSupplier usesPools) {
+    this.usesPools = usesPools;
     this.registers = new KeyPool(RegisterJudge.REGISTERS, chance.between(1, 6), REGISTER_USES_MAX);
     this.lists = new KeyPool(AppendJudge.LISTS, chance.between(1, 4), APPENDS_MAX);
   }
 
   public synchronized ClientPlan draw(Chance chance) {
-    PoolSupport support = pools.get();
-    if (support != PoolSupport.NONE && chance.oneIn(3)) {
-      if (support == PoolSupport.WAITING && chance.oneIn(3)) {
+    if (usesPools.getAsBoolean() && chance.oneIn(3)) {
+      if (chance.oneIn(3)) {
         return Waiting.draw(chance, tenure(chance));
       }
-      return support != PoolSupport.BASIC && chance.oneIn(2)
+      return chance.oneIn(2)
           ? Allocations.drawAdjustment(chance, tenure(chance))
           : Allocations.draw(chance, tenure(chance));
     }

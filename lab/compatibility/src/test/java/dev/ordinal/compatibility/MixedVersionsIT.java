@@ -78,6 +78,9 @@ class MixedVersionsIT {
   @Tag("heavy")
   void aRollingUpgradeUnderLoadKeepsEveryPromise() throws Exception {
     try (ProcessCluster cluster = ProcessCluster.start(Release.last().launcher(), NODES, folder)) {
+      try (OrdinalClient client = Store.connect(cluster.addresses())) {
+        awaitLevel(RELEASED, cluster.addresses(), client);
+      }
       Fault upgrade =
           new Fault(
               "upgrade",
