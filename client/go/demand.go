@@ -42,7 +42,7 @@ type Allocation struct {
 
 func (d Demand) count() int { return max(1, d.Count) }
 
-// encode leaves out the options that have their default, because older stores refuse unknown fields.
+// encode leaves out the options that have their default.
 func (d Demand) encode() (*pb.Demand, error) {
 	amounts := d.Amounts.terms()
 	if err := amounts.check(); err != nil {

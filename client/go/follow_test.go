@@ -36,7 +36,7 @@ func TestAMirrorReloadsAfterAGapAndDropsAPartialState(t *testing.T) {
 
 func TestAMirrorLeavesASilentReplica(t *testing.T) {
 	t.Parallel()
-	silent := start(t, &scripted{replies: []string{"state { order: 1 last: true }", "heartbeat {}"}})
+	silent := start(t, &scripted{replies: []string{"state { order: 1 last: true }", "heartbeat {}", hung}})
 	other := start(t, &scripted{replies: []string{"records { records { order: 2 } }"}})
 	mirror := must(silent.connect(t, ordinal.WithAddresses(silent.address, other.address)).Mirror(t.Context(), ""))
 	check(mirror.WaitFor(t.Context(), 2))

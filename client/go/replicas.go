@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"google.golang.org/grpc"
-	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/metadata"
 	"google.golang.org/protobuf/proto"
 
@@ -146,20 +145,6 @@ func (r *replicas) learnMembers(ctx context.Context, address string) {
 	} else if failed := failureOf(err); failed != nil && failed.isTransient() {
 		r.membersDue = time.Time{} // Without the members, the client could not leave its only seed.
 	}
-}
-
-// serves reports whether a replica has a leader and applies its commits. A denial says nothing against it.
-func (r *replicas) serves(ctx context.Context, address string, limit time.Duration) bool {
-	request := &pb.ReadRequest{Keys: [][]byte{{0}}, Consistency: linearizable()}
-	if r.allowStale {
-		request.Consistency = &pb.ReadRequest_Latest{Latest: new(pb.Latest)}
-	}
-	err := r.attempt(ctx, address, limit, rpc{method: pb.Store_Read_FullMethodName, request: request, reply: new(pb.ReadReply)})
-	if err == nil {
-		return true
-	}
-	failed := failureOf(err)
-	return failed != nil && failed.code != codes.Unavailable && failed.code != codes.DeadlineExceeded && failed.code != codes.Canceled
 }
 
 // unavailable returns the error for a request that no replica has served. The failure and the cause may be nil.

@@ -23,7 +23,7 @@ import (
 
 const (
 	lost = "LOST" // The call or stream breaks.
-	hung = "HUNG" // The commit gets no answer.
+	hung = "HUNG" // The commit gets no answer, or the stream falls silent.
 )
 
 // A scripted replica shows the failures that a real one seldom shows.
@@ -115,12 +115,27 @@ func (s *scripted) Subscribe(request *pb.SubscribeRequest, stream pb.Store_Subsc
 		switch s.locked(func() { reply = pop(&s.replies) }); reply {
 		case lost:
 			return errorFor(lost)
-		case "":
+		case hung:
 			<-stream.Context().Done()
 			return nil
+		case "":
+			return sendHeartbeats(stream)
 		}
 		if err := stream.Send(parse(reply, new(pb.SubscribeReply))); err != nil {
 			return err
+		}
+	}
+}
+
+func sendHeartbeats(stream pb.Store_SubscribeServer) error {
+	for {
+		select {
+		case <-stream.Context().Done():
+			return nil
+		case <-time.After(time.Second):
+			if err := stream.Send(parse("heartbeat {}", new(pb.SubscribeReply))); err != nil {
+				return err
+			}
 		}
 	}
 }

@@ -19,17 +19,15 @@ var errSilent = errors.New("silent")
 
 // A stream is one call of Subscribe. It notices when its replica falls silent.
 type stream struct {
-	replicas *replicas
-	conn     *connection
-	ctx      context.Context
-	cancel   context.CancelCauseFunc
-	replies  chan *pb.SubscribeReply // It is closed after err is set.
-	err      error
+	conn    *connection
+	ctx     context.Context
+	cancel  context.CancelCauseFunc
+	replies chan *pb.SubscribeReply // It is closed after err is set.
+	err     error
 
 	// limit is the longest wait for a reply. The time that the reader works does not count.
-	limit         time.Duration
-	hasHeartbeats bool
-	isLoading     bool
+	limit     time.Duration
+	isLoading bool
 }
 
 func (r *replicas) subscribe(ctx context.Context, address string, request *pb.SubscribeRequest, limit time.Duration) (*stream, error) {
@@ -38,7 +36,7 @@ func (r *replicas) subscribe(ctx context.Context, address string, request *pb.Su
 	if err != nil {
 		return nil, err
 	}
-	s := &stream{replicas: r, conn: conn, replies: make(chan *pb.SubscribeReply), limit: limit}
+	s := &stream{conn: conn, replies: make(chan *pb.SubscribeReply), limit: limit}
 	s.ctx, s.cancel = context.WithCancelCause(headed)
 	err = r.life.spawn(func() {
 		defer close(s.replies)
@@ -71,24 +69,17 @@ func (s *stream) receive(request *pb.SubscribeRequest, store storeHeader) error 
 	return err
 }
 
-// next returns the next reply, or nil if the replica has only shown in another way that it serves.
+// next returns the next reply, which may be a heartbeat.
 func (s *stream) next() (*pb.SubscribeReply, error) {
 	since := time.Now()
 	reply, err := s.await(heartbeatOverdue)
 	if err == errSilent {
 		// The rest counts from now, so a pause of this process cannot use up the whole limit.
-		end := time.Now().Add(s.limit - heartbeatOverdue)
-		// Replicas up to 0.8.0 send no heartbeats.
-		if !s.hasHeartbeats && s.replicas.serves(s.ctx, s.conn.address, time.Until(end)) {
-			err = nil
-		} else {
-			reply, err = s.await(time.Until(end))
-		}
+		reply, err = s.await(s.limit - heartbeatOverdue)
 	}
 	if err != nil {
 		return nil, err
 	}
-	s.hasHeartbeats = s.hasHeartbeats || reply.GetHeartbeat() != nil
 	if state := reply.GetState(); state != nil {
 		s.isLoading = !state.GetLast()
 	}

@@ -195,7 +195,7 @@ def test_a_watch_joins_pages_and_lets_pools_change_their_numbers(replica: Replic
         assert watch.view().pools[b"c"].free == {"cpu": 0}
 
 
-def test_a_watch_follows_the_records_of_an_older_replica(replica: Replica, client: Client) -> None:
+def test_a_watch_follows_the_records_of_a_replica_without_memory_for_pools(replica: Replica, client: Client) -> None:
     def row(key: bytes, cpu: int) -> dict[str, Any]:
         return {"key": key, "is_pool": True, "value": b"cpu=%d/8 allocations=1" % cpu}
 

@@ -17,28 +17,17 @@ FOREVER = 300
 
 
 class Replica:
-    """Sends `replies` to each subscriber, and then nothing. Like release 0.8.0, it sends no heartbeats by itself."""
+    """Sends `replies` to each subscriber, and then nothing."""
 
     def __init__(self) -> None:
         self.replies: list[dict[str, Any]] = []
-        self.has_leader = True
         self.is_stalled = False
         self.requests: list[Message] = []
-        self.probes = threading.Semaphore(0)
-        calls = {
-            "Read": grpc.unary_unary_rpc_method_handler(self.read),
-            "Subscribe": grpc.unary_stream_rpc_method_handler(self.subscribe),
-        }
+        calls = {"Subscribe": grpc.unary_stream_rpc_method_handler(self.subscribe)}
         handler = grpc.method_handlers_generic_handler("ordinal.store.v1.Store", calls)
         self.server = grpc.server(ThreadPoolExecutor(8), [handler])
         self.address = f"127.0.0.1:{self.server.add_insecure_port('127.0.0.1:0')}"
         self.server.start()
-
-    def read(self, request: bytes, context: Any) -> bytes:
-        if not self.has_leader:
-            context.abort(grpc.StatusCode.UNAVAILABLE, "no leader")
-        self.probes.release()
-        return b""
 
     def subscribe(self, request: bytes, context: Any) -> Iterator[bytes]:
         sent = message_type("SubscribeRequest").FromString(request)
@@ -78,25 +67,12 @@ def state(order: int) -> dict[str, Any]:
     return {"state": {"order": order, "last": True}}
 
 
-@pytest.mark.parametrize("has_heartbeats", [True, False])
-def test_a_silent_replica_is_left_without_a_gap(replicas: list[Replica], has_heartbeats: bool) -> None:
-    replicas[0].replies = [record(3), {"heartbeat": {}}] if has_heartbeats else [record(3)]
-    replicas[0].has_leader = has_heartbeats
+def test_a_silent_replica_is_left_without_a_gap(replicas: list[Replica]) -> None:
+    replicas[0].replies = [record(3), {"heartbeat": {}}]
     replicas[1].replies = [{"heartbeat": {}}, record(3), record(4)]
     with connect(replicas) as client, client.subscribe(after=1) as records:
         assert [next(records).order, next(records).order] == [3, 4]
     assert replicas[1].requests[0].heartbeats
-
-
-def test_an_idle_replica_without_heartbeats_is_probed_and_kept(
-    replicas: list[Replica], monkeypatch: pytest.MonkeyPatch
-) -> None:
-    for module in (_silence, _feed):
-        monkeypatch.setattr(module, "SILENCE_SECONDS", FOREVER)
-    replicas[0].replies = [state(1)]
-    with connect(replicas) as client, client.mirror():
-        assert all(replicas[0].probes.acquire(timeout=FOREVER) for _ in range(3))
-    assert (len(replicas[0].requests), replicas[1].requests) == (1, [])
 
 
 @pytest.mark.parametrize("follow", [Client.mirror, Client.watch_pools])
@@ -126,20 +102,15 @@ class Replies(list[Message]):
 
 
 def test_the_quick_pages_of_a_load_do_not_lower_a_limit_that_has_grown() -> None:
-    async def serves(_: float) -> bool:
-        return True
-
     pages = [message("SubscribeReply", state={"order": 1})] * 5
-    timer = _silence.SilenceTimer(Threads(), Replies(pages), 12.0, serves, lambda: None)
+    timer = _silence.SilenceTimer(Threads(), Replies(pages), 12.0, lambda: None)
     assert list(iter(lambda: finish(timer.read()), None)) == pages
     timer.cancel()
     assert timer.limit >= 12.0
 
 
-@pytest.mark.parametrize("has_heartbeats", [True, False])
-def test_asyncio_leaves_a_silent_replica_without_a_gap(replicas: list[Replica], has_heartbeats: bool) -> None:
-    replicas[0].replies = [record(3), {"heartbeat": {}}] if has_heartbeats else [record(3)]
-    replicas[0].has_leader = has_heartbeats
+def test_asyncio_leaves_a_silent_replica_without_a_gap(replicas: list[Replica]) -> None:
+    replicas[0].replies = [record(3), {"heartbeat": {}}]
     replicas[1].replies = [{"heartbeat": {}}, record(3), record(4)]
 
     async def follow() -> list[int]:

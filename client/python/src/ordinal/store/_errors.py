@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from contextlib import AbstractContextManager, nullcontext, suppress
 from typing import Any
 
-from ._values import Refusal, read_refusal, text_of
+from ._values import Refusal, read_refusal
 from ._wire import Message, message_type
 
 
@@ -60,7 +60,7 @@ def error_of(outcome: Message) -> StoreError:
         case "refused":
             refusals = [read_refusal(each.refusal) for each in outcome.refused.groups if each.HasField("refusal")]
             reason = "CONFLICT" if any(each.kind in _CONFLICTS for each in refusals) else "VIOLATION"
-            text = _explanation(refusals) or f"the transaction was refused: {refusals[:1]}"
+            text = _explanation(refusals) or "the transaction was refused"
             return RefusedError(text, reason, refusals[:REFUSALS_MAX], outcome.refused.current_order)
         case "too_old" | "out_of_range":
             reason = "NOT_RETAINED" if kind == "too_old" else "BEYOND_HEAD"
@@ -72,14 +72,7 @@ def error_of(outcome: Message) -> StoreError:
 
 
 def _explanation(refusals: Sequence[Refusal]) -> str:
-    """Explains the first refusal. A store of 0.8.0 sends a text only for a pool, and one of 0.7.0 sends none."""
-    if not refusals:
-        return ""
-    first = refusals[0]
-    if first.text or not first.kind.startswith("POOL"):
-        return first.text
-    lack = f", short of {first.shortfall} {first.dimension}" if first.dimension else ""
-    return f"{text_of(first.key)}: {first.kind}{lack}"
+    return refusals[0].text if refusals else ""
 
 
 REFUSALS_MAX = 16

@@ -3,7 +3,6 @@
 import logging
 import time
 from collections.abc import Iterator, Sequence
-from functools import partial
 
 import grpc
 
@@ -121,8 +120,7 @@ class Feed:
             return None
         call = await replicas.stream(self._address, "Store/Subscribe", self._begin())
         self._connection = replicas.connection(self._address)
-        probe = partial(replicas.serves, self._address)
-        self._stream = stream = SilenceTimer(replicas.runtime, call, self._silence_limit, probe, self._note_served)
+        self._stream = stream = SilenceTimer(replicas.runtime, call, self._silence_limit, self._note_served)
         return None if self._has_ended() else stream
 
     def _end_stream(self) -> None:

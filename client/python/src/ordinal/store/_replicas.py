@@ -117,17 +117,6 @@ class Replicas:
         with self._lock:
             return CheckedStream(self.runtime.stream(self._channel(address), method, request, headers), store)
 
-    async def serves(self, address: str, seconds: float) -> bool:
-        """Whether a replica has a leader and applies its commits. A denial says nothing against it."""
-        consistency: dict[str, object] = {"latest" if self.allows_stale_streams else "linearizable": {}}
-        try:
-            await self._attempt(address, "Store/Read", message("ReadRequest", keys=[b"\0"], **consistency), seconds)
-        except grpc.RpcError as error:
-            return Failure(error).code not in ("UNAVAILABLE", "DEADLINE_EXCEEDED", "CANCELLED")
-        except StoreError:
-            return False
-        return True
-
     def replace(self, address: str, connection: object) -> None:
         """Makes later calls use a new connection. One that has lost packets may stay blocked."""
         with self._lock:

@@ -3,7 +3,7 @@
 import time
 from collections.abc import Callable
 
-from ._runtime import Runtime, Stream, Work
+from ._runtime import Runtime, Stream
 from ._wire import Message
 
 # A replica sends a heartbeat after each idle second.
@@ -15,28 +15,16 @@ SERVED_SECONDS_MIN = 0.9
 
 
 class SilenceTimer:
-    """Cancels a stream whose reader has waited `limit` seconds. The time that the reader works does not count.
+    """Cancels a stream whose reader has waited `limit` seconds. The time that the reader works does not count."""
 
-    Replicas up to 0.8.0 send no heartbeats. `probe` asks such a replica, within some seconds, whether it still serves.
-    """
-
-    def __init__(
-        self,
-        runtime: Runtime,
-        stream: Stream,
-        limit: float,
-        probe: Callable[[float], Work[bool]],
-        served: Callable[[], None],
-    ) -> None:
+    def __init__(self, runtime: Runtime, stream: Stream, limit: float, served: Callable[[], None]) -> None:
         self.limit = limit
         self.has_expired = False
         self._runtime = runtime
         self._stream = stream
-        self._probe = probe
         self._served = served
-        self._began = self._probed = time.monotonic()
+        self._began = time.monotonic()
         self._waiting_since: float | None = None
-        self._has_heartbeats = False
         self._is_loading = False
         self._ended = runtime.flag()
         runtime.spawn("silence", self._watch())
@@ -49,13 +37,12 @@ class SilenceTimer:
                 return None
             if reply.HasField("state"):
                 self._is_loading = not reply.state.last
-            self._heard(max(since, self._probed))
+            self._heard(since)
             self._waiting_since = None
             if reply.HasField("records"):
                 self._served()
             if not reply.HasField("heartbeat"):
                 return reply
-            self._has_heartbeats = True
 
     def cancel(self) -> None:
         self._ended.set()
@@ -72,7 +59,7 @@ class SilenceTimer:
     async def _watch(self) -> None:
         while not self._ended.is_set():
             since = self._waiting_since
-            left = OVERDUE_SECONDS - (0 if since is None else time.monotonic() - max(since, self._probed))
+            left = OVERDUE_SECONDS - (0 if since is None else time.monotonic() - since)
             if left > 0:
                 await self._runtime.wait(self._ended, left)
             elif await self._stays_silent(since):
@@ -82,12 +69,7 @@ class SilenceTimer:
 
     async def _stays_silent(self, since: float | None) -> bool:
         """It counts from now, so a pause of this process cannot use up the whole limit."""
-        now = time.monotonic()
-        end = now + self.limit - OVERDUE_SECONDS
-        if not self._has_heartbeats and await self._probe(end - now):
-            self._heard(now - OVERDUE_SECONDS)
-            self._probed = time.monotonic()
-            return False
+        end = time.monotonic() + self.limit - OVERDUE_SECONDS
         while self._waiting_since == since and not self._ended.is_set():
             if (left := end - time.monotonic()) <= 0:
                 return True

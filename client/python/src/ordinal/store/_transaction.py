@@ -35,7 +35,6 @@ def _put(key: Data, value: Data, lease: BaseLease | int | None, ttl: float | Non
 
 
 def _demand(demand: Demand) -> Message:
-    """Leaves out options that have their default, because older stores refuse unknown fields."""
     return message(
         "Demand",
         amounts=write_amounts(demand.amounts),

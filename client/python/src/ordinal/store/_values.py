@@ -121,8 +121,8 @@ class UnmetDemand:
     how much of the exhausted dimension the transaction itself had already taken.
 
     Of the exhausted candidates, `too_small` would not fit even if they were empty, and `reserved` others have a
-    reservation. `needed` and `capacity` are those of the refusal's pool and dimension. These four need feature level
-    0.9, and do not count for equality.
+    reservation. `needed` and `capacity` are those of the refusal's pool and dimension. These four do not count for
+    equality.
     """
 
     row: bytes
