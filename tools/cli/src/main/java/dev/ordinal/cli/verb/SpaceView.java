@@ -5,6 +5,8 @@ import dev.ordinal.cli.print.Printer;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.admin.ReplicaStatus;
 import dev.ordinal.client.admin.StoreSpace;
+import dev.ordinal.client.ReplicaStatus;
+import dev.ordinal.client.StoreSpace;
 import dev.ordinal.common.Printable;
 import dev.ordinal.terminal.Screen;
 import java.time.Duration;
@@ -50,16 +52,10 @@ final class SpaceView {
       store.say(refusal.map(Reply::complaint).orElse("no replica leads"));
       return Reply.failureOf(replies);
     }
-    Optional<ReplicaStatus> health = client.health(leader.get().address());
-    if (health.isEmpty()) {
-      store.say("the leader runs a version without a quota: upgrade it to 0.3 or later");
-      return ExitCode.REFUSED;
-    }
-    StoreSpace space = health.get().space();
     if (bytes != null) {
-      client.admin().retention().setQuota(bytes);
-      space = client.health(leader.get().address()).map(ReplicaStatus::space).orElse(space);
+      client.retention().setQuota(bytes);
     }
+    StoreSpace space = client.health(leader.get().address()).orElseThrow().space();
     String text = text(space);
     out.print(Json.of(space), () -> text);
     return ExitCode.OK;
