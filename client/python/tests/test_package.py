@@ -78,7 +78,8 @@ def test_the_types_have_the_fields_of_scheduler_proto(tmp_path: Path) -> None:
     )
     source = "".join(each.read_text() for each in (PACKAGE / "src/ordinal/scheduler").glob("*.py"))
     for name in ("StateRequest", "State", "Limits", "Ceiling", "Plan", "PlanRequest", "PlanResult"):
-        assert [field.name for field in messages[name].fields if f'"{field.json_name}"' not in source] == []
+        unread = [field.name for field in messages[name].fields if f'"{field.json_name}"' not in source]
+        assert unread == (["revision"] if name == "State" else [])  # All supported managers have the same.
 
 
 def test_use_is_known_until_it_is_withdrawn() -> None:

@@ -110,7 +110,7 @@ def line(item: Json) -> str:
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case["claim"])
 def test_the_cases_of_both_languages(case: Json) -> None:
     state = State()
-    state.apply({"revision": 1} | case["state"])
+    state.apply(case["state"])
     state.refusals = {each["job"]: read_refusal(each) for each in case["state"].get("refusals", ())}
     by_id = {each.id: each for each in state.jobs}
     jobs, scores = [by_id[id] for id in case["order"]], case.get("scores")
@@ -122,7 +122,7 @@ def test_the_cases_of_both_languages(case: Json) -> None:
         for id in case.get("thenStart", ()):
             assert by_id[id] not in plan
             plan.start(by_id[id])
-        sent, _ = write_plan(plan, 1, state._revision)
+        sent, _ = write_plan(plan, 1)
         wake = [f"WAKE {sent['wakeAt']:.0f}"] if "wakeAt" in sent else []
         assert [*map(line, sent["items"]), *wake] == case["plan"], call
 
@@ -130,6 +130,6 @@ def test_the_cases_of_both_languages(case: Json) -> None:
 def test_a_long_backlog_keeps_no_other_rank_or_size_from_the_queue() -> None:
     jobs = [*(job(f"j{at}", 2) for at in range(500)), job("urgent", 2, precedence=900), job("small", 1)]
     state = state_of([instance("a", 2, usable={})], jobs)
-    sent, _ = write_plan(arrange(state, state.jobs), 1, 1)
+    sent, _ = write_plan(arrange(state, state.jobs), 1)
     assert [item["job"] for item in sent["items"]][9:] == ["j9", "urgent", "small"]
     assert "no room" in sent["reason"]

@@ -82,10 +82,7 @@ def test_it_signs_fails_over_follows_the_cursor_and_ends_at_a_refusal(tmp_path: 
         (200, {"cursor": "c1", "more": True, "instances": [instance("a")]}),
         (200, {"cursor": "c2", "order": "9", "jobs": [job("j")]}),
         (200, {"wakeAt": 5, "refusals": [{"job": "j", "cause": "OF_A_LATER_RELEASE"}]}),
-        (200, {"cursor": "c3", "order": "9", "revision": 1}),
-        (503, {}),
-        (400, {"message": "an older manager cannot read this plan"}),
-        (200, {"cursor": "d1", "order": "9"}),
+        (200, {"cursor": "c3", "order": "9"}),
         (400, {"__type": "AccessDeniedException", "message": "team may not"}),
     ]
     requests, signatures, refused = [], [], []
@@ -110,10 +107,10 @@ def test_it_signs_fails_over_follows_the_cursor_and_ends_at_a_refusal(tmp_path: 
         with pytest.raises(ManagerError, match="team may not"):
             run("mine", policy, cluster="lab", managers=urls, profile=tmp_path)
         server.shutdown()
-    assert [path for path, _ in requests] == ["/first/"] + ["/second/"] * 5 + ["/first/"] * 3
+    assert [path for path, _ in requests] == ["/first/"] + ["/second/"] * 5
     assert requests[3][1]["plan"] == {"order": "9", "items": [{"job": "j", "action": "START", "instances": ["a"]}]}
     assert requests[4][1] == {"cluster": "lab", "scheduler": "mine", "cursor": "c2", "wakeAt": 5}
-    assert refused == [[], ["j"], ["j"]]
+    assert refused == [[], ["j"]]
     assert all("Credential=team/" in each for each in signatures)
 
 

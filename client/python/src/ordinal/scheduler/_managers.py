@@ -90,10 +90,6 @@ class Managers:
         self._connection: HTTPConnection | None = None
         self._quiet_until: dict[str, float] = {}
 
-    @property
-    def current(self) -> str:
-        return self._urls[0]
-
     def call(self, operation: str, request: Json) -> Json:
         """Retries until a manager answers. A repeated plan is safe, because its committed items are stale."""
         body = json.dumps(request).encode()

@@ -99,19 +99,18 @@ def _write_defaults(plan: Plan) -> Iterator[Json]:
             yield item
 
 
-def write_plan(plan: Plan, order: int, revision: int) -> tuple[Json, list[Refusal]]:
+def write_plan(plan: Plan, order: int) -> tuple[Json, list[Refusal]]:
     """Returns the message with the items that fit into a request, and a refusal for each of the others."""
     decided = _in_sending_order(plan)
     items = [write_item(item) for item in decided[:ITEMS_MAX]]
-    if revision:
-        for item in items:
-            if successor := plan._successors.get(item["job"]):
-                item["successor"] = successor
-        items = [*items, *_write_defaults(plan)][:ITEMS_MAX]
+    for item in items:
+        if successor := plan._successors.get(item["job"]):
+            item["successor"] = successor
+    items = [*items, *_write_defaults(plan)][:ITEMS_MAX]
     while (len(items) > 1 or len(items) > len(decided)) and len(json.dumps(items)) > BYTES_MAX:
         del items[len(items) // 2 :]
     message: Json = {"order": str(order), "items": items}
-    if revision and plan._reason:
+    if plan._reason:
         message["reason"] = plan._reason
     if plan.wake_time is not None:
         message["wakeAt"] = plan.wake_time

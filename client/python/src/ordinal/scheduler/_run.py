@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import TextIO
 
 from .._settings import split, variables
-from ._managers import LOG, ManagerError, Managers, endpoints
+from ._managers import LOG, Managers, endpoints
 from ._messages import Cause, Json, Refusal, read_refusal
 from ._plan import Plan, write_plan
 from ._state import State
@@ -80,13 +80,7 @@ def _serve(policy: Policy, managers: Managers, names: Json) -> None:
         cursor = part.get("cursor", "")
         if not part.get("more"):
             plan, cut = _decide(policy, state, refused)
-            planned_at = managers.current
-            try:
-                result = managers.call("CommitPlan", {**names, "plan": plan})
-            except ManagerError:
-                if managers.current == planned_at:
-                    raise
-                continue  # This manager may be older. Its own state says what it reads.
+            result = managers.call("CommitPlan", {**names, "plan": plan})
             refused = [*map(read_refusal, result.get("refusals", ())), *cut]
             wake = {"wakeAt": result["wakeAt"]} if "wakeAt" in result else {}
 
@@ -99,4 +93,4 @@ def _decide(policy: Policy, state: State, refused: list[Refusal]) -> tuple[Json,
     plan = policy(state)
     if not isinstance(plan, Plan):
         raise TypeError(f"the policy has returned {plan!r}; return a Plan, which may be empty")
-    return write_plan(plan, state.order, state._revision)
+    return write_plan(plan, state.order)

@@ -30,7 +30,6 @@ class State:
         self.refusals: Mapping[str, Refusal] = {}
         self.ceilings: Mapping[str, tuple[float, ...]] = {}
         self.min_run_seconds = 0.0
-        self._revision = 0
         self._total_ceilings = self.ceilings
         self._instances: dict[str, Instance] = {}
         self._by_id: dict[str, Job] = {}
@@ -84,7 +83,6 @@ class State:
                 each.clear()
         self.order = int(message.get("order", 0))
         self.time = message.get("time", 0.0)
-        self._revision = message.get("revision", 0)
         if (limits := message.get("limits")) is not None:
             self.min_run_seconds = limits.get("minRunSeconds", 0.0)
             self.ceilings = _read_ceilings(limits.get("ceilings", ()))

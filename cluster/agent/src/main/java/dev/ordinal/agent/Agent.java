@@ -31,7 +31,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,7 +68,6 @@ public final class Agent implements AutoCloseable {
   private final CompletableFuture<Boolean> isSuccessor = new CompletableFuture<>();
 
   private final CompletableFuture<String> refusal = new CompletableFuture<>();
-  private final AtomicBoolean hasMetOldManager = new AtomicBoolean();
 
   /** Serve the channels that managers open, by their kind. */
   private final Map<String, ChannelService> services = new ConcurrentHashMap<>();
@@ -403,12 +401,6 @@ public final class Agent implements AutoCloseable {
   private void take(PayloadMessage payload) {
     succeed();
     for (PayloadMessage.OfTask task : payload.tasks()) {
-      if (task.lastStatus() == null && !hasMetOldManager.getAndSet(true)) {
-        LOG.atWarn()
-            .log(
-                "a manager of version 0.2.0 or older sends tasks without their secrets, health"
-                    + " checks, dependencies and lasting volumes; upgrade all managers");
-      }
       begin(task, some -> reports.send(task.arn(), some))
           .flatMap(known -> known.sentAgain(task))
           .or(() -> unsent.claim(task.arn()))

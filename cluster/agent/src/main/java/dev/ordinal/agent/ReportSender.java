@@ -41,16 +41,12 @@ final class ReportSender {
   /** A call to a manager that hangs holds back the reports of other tasks only so long. */
   private static final Duration PATIENCE = Duration.ofSeconds(1);
 
-  /** After a manager has refused a batch, reports go singly for so long. */
-  private static final Duration SINGLY = Duration.ofMinutes(1);
-
   private final Host host;
   private final String cluster;
   private final Manager manager;
   private final Consumer<Workers.Job> threads;
   private final Function<String, Optional<TaskTotals>> totals;
   private final Mailbox<Sender> waiting;
-  private volatile long singlyUntilNanos;
 
   /** Calls an operation until a manager answers it, or refuses it for good. */
   interface Manager {
@@ -84,17 +80,12 @@ final class ReportSender {
     this.manager = manager;
     this.threads = threads;
     this.waiting = new Mailbox<>(host, Integer.MAX_VALUE);
-    this.singlyUntilNanos = host.nanoTime();
   }
 
   /** See {@link Outbox.Reporter}. A task whose reports fail repeats them alone. */
   void send(String task, Supplier<List<TaskReport>> reports) throws InterruptedException {
     CompletableFuture<List<TaskReport>> unsent = new CompletableFuture<>();
-    if (host.nanoTime() - singlyUntilNanos < 0) {
-      unsent.complete(reports.get());
-    } else {
-      waiting.offer(new Sender(task, reports, unsent));
-    }
+    waiting.offer(new Sender(task, reports, unsent));
     host.await(unsent);
     for (TaskReport report : unsent.join()) {
       try {
@@ -168,8 +159,7 @@ final class ReportSender {
       JsonNode answer = manager.call(ReportBatch.OPERATION, new ReportBatch(cluster, entries));
       return answer.path("failed").valueStream().map(JsonNode::asString).toList()::contains;
     } catch (EcsException refused) {
-      LOG.atDebug().setCause(refused).log("the manager takes no batch of reports");
-      singlyUntilNanos = host.nanoTime() + SINGLY.toNanos();
+      LOG.atDebug().setCause(refused).log("a batch of reports was refused");
       return _ -> true;
     }
   }

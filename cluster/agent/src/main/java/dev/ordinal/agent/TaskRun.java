@@ -186,9 +186,7 @@ final class TaskRun {
    */
   RunningCommand execute(ExecRequest request) throws IOException, InterruptedException {
     if (task.ordinalLaunch() == null || !task.ordinalLaunch().enableExecuteCommand()) {
-      throw new IOException(
-          "The agent got the task without enableExecuteCommand. If a manager of version 0.2.0 sent"
-              + " it, replace the task.");
+      throw new IOException("The task was started without enableExecuteCommand.");
     }
     RunningContainer running = started.get(String.valueOf(request.container()));
     if (running == null) {

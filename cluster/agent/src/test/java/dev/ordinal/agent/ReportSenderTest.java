@@ -89,15 +89,14 @@ class ReportSenderTest {
   }
 
   @Test
-  void anOlderManagerGetsSingleReports() throws InterruptedException {
+  void theReportsOfARefusedBatchGoSingly() throws InterruptedException {
     send(
-            1,
-            () -> {
-              throw new EcsException(EcsException.Kind.UNKNOWN_OPERATION, "unknown");
-            })
-        .send("next", () -> LIFE);
+        1,
+        () -> {
+          throw new EcsException(EcsException.Kind.CLIENT, "refused");
+        });
 
     assertThat(batchSizes).hasSize(1);
-    assertThat(singles).containsExactly("t0 RUNNING", "t0 STOPPED", "next RUNNING", "next STOPPED");
+    assertThat(singles).containsExactly("t0 RUNNING", "t0 STOPPED");
   }
 }

@@ -60,7 +60,9 @@ final class Cloud implements AutoCloseable {
                 Map.of(),
                 Manager.Settings.INSTANCES_MAX,
                 Manager.Settings.STOPPED_KEPT,
-                secretKey),
+                secretKey,
+                Optional.empty(),
+                Optional.empty()),
             Optional.of(loopback(bloxPort)));
     this.calls = new ManagerClient(http, List.of(URI.create(endpoint())));
     programs.networkNewStore();

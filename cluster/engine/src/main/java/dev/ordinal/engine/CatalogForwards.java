@@ -8,32 +8,16 @@ import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.EngineForwards;
 import dev.ordinal.manager.catalog.Launch;
-import dev.ordinal.manager.catalog.Premises;
-import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Task;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
-/** Serves the released methods of the catalog that need the engine. */
+/** Serves the methods of the catalog that need the engine. */
 public final class CatalogForwards implements EngineForwards {
   public CatalogForwards() {}
 
   @Override
-  public boolean launch(
-      ClusterStore store,
-      Catalog seen,
-      List<Launch> launches,
-      boolean together,
-      @Nullable Consumer<Draft> before) {
-    return new DirectLaunches(store).commit(seen, launches, together, before);
-  }
-
-  @Override
-  public Optional<List<Versioned<Task>>> launchAll(
-      ClusterStore store, Premises premises, List<Launch> launches) {
-    return new DirectLaunches(store).commitAll(premises, launches);
+  public boolean launch(ClusterStore store, Catalog seen, List<Launch> launches, boolean together) {
+    return DirectLaunches.commit(store, seen, launches, together);
   }
 
   @Override

@@ -53,7 +53,6 @@ final class RequestScheduler {
 
   /** Makes one pass, and returns whether any task has waited. */
   boolean pass() {
-    dequeueStarted();
     Catalog seen = store.latest();
     RequestQueue queue = new RequestQueue(seen, cluster);
     boolean _ =
@@ -115,14 +114,6 @@ final class RequestScheduler {
             .filter(wait -> isOverdue.test(wait.unit()))
             .map(wait -> new Failure(wait.unit(), overLimit(waitSeconds, wait.reason().get())))
             .toList();
-  }
-
-  /** A manager of 0.4.0 may have started a waiting task, for a repeated request. */
-  private void dequeueStarted() {
-    Catalog now = store.latest();
-    UnplacedRows.waiting(now, cluster).stream()
-        .filter(row -> now.hasTask(cluster, row.task().id()))
-        .forEach(row -> store.update(draft -> UnplacedRows.dequeue(draft, row.task())));
   }
 
   private static String overLimit(long waitSeconds, WaitReason why) {

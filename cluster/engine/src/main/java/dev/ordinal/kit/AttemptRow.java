@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A submission from its first start until its outcome. It is not kept in the queue while it runs,
- * where schedulers of earlier releases would take it for a waiting one.
+ * where a scheduler would take it for a waiting one.
  *
  * @param position the order ID of its submission, by which it returns to its place in the queue
  * @param wish the name from which the IDs of its tasks are derived

@@ -5,7 +5,6 @@ import dev.ordinal.common.Printable;
 import dev.ordinal.engine.Engine;
 import dev.ordinal.kit.Reconciler.Revisit;
 import dev.ordinal.manager.catalog.Archive;
-import dev.ordinal.manager.catalog.ArchiveAware;
 import dev.ordinal.manager.catalog.ArchiveKeys;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
@@ -99,7 +98,6 @@ final class PolicyReconciler implements Reconciler {
   @Override
   public Revisit reconcile(Catalog before, Name item, Shares shares) {
     Catalog seen = attempts.review(before) ? store.latest() : before;
-    ArchiveAware.declare(store, self.cluster(), self.group());
     List<Task> unwanted = new ArrayList<>();
     List<Wish.Run> open = new ArrayList<>();
     List<Wish.Run> done = new ArrayList<>();

@@ -1,5 +1,6 @@
 package dev.ordinal.kit;
 
+import dev.ordinal.common.Internal;
 import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Draft;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param shelf one of {@link Shelf#user}
  * @param value null: the row is deleted
  */
+@Internal
 public record RowChange<T>(Shelf<T> shelf, String name, @Nullable T value) {
   public RowChange {
     if (!shelf.isOfUser()

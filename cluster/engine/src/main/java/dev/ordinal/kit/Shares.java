@@ -63,11 +63,6 @@ public final class Shares {
     return owner(work, 0).equals(self) || owner(work, (now - since) / PATIENCE_NANOS).equals(self);
   }
 
-  /** Whether both pieces of work belong to the same copy. */
-  public boolean areTogether(String work, String other) {
-    return owner(work, 0).equals(owner(other, 0));
-  }
-
   private String owner(String work, long turns) {
     return copies.get(Math.floorMod(work.hashCode() + turns, copies.size()));
   }

@@ -4,7 +4,6 @@ import dev.ordinal.client.Guard;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.Transaction;
-import dev.ordinal.client.Value;
 import dev.ordinal.common.Internal;
 import dev.ordinal.engine.quota.LateCharges;
 import dev.ordinal.engine.repair.CounterRepair;
@@ -19,20 +18,16 @@ import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.ReservationWrites;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.catalog.StoreErrors;
-import dev.ordinal.manager.catalog.Versions;
-import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.share.Quota;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.share.SharingPolicy;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
  * Changes how a cluster is shared. A change binds every launch that commits after it. The methods
- * throw {@link EcsException} if the cluster does not exist, or if a manager is too old for a new
- * rule.
+ * throw {@link EcsException} if the cluster does not exist.
  */
 @Internal
 public record SharingControl(ClusterStore store, String cluster) {
@@ -40,7 +35,6 @@ public record SharingControl(ClusterStore store, String cluster) {
 
   /** Sets a quota. It stops no task, but those that run count towards it. */
   public void setQuota(String share, Quota quota) {
-    requireSupport();
     new CounterRepair(store, cluster).repairUsage();
     // The limits come last, because the counters are too low until all tasks are charged.
     change(policy -> policy.withQuota(share, policy.quota(share)));
@@ -59,9 +53,6 @@ public record SharingControl(ClusterStore store, String cluster) {
   }
 
   public void setPreemption(boolean isOn) {
-    if (isOn) {
-      requireSupport();
-    }
     change(policy -> policy.withPreemption(isOn));
   }
 
@@ -75,7 +66,6 @@ public record SharingControl(ClusterStore store, String cluster) {
    * its reservations.
    */
   public void pause(String scheduler) {
-    requireSupport();
     change(policy -> policy.withPause(Entitlement.checkedName(scheduler), true));
     ReservationWrites.deleteAll(
         store,
@@ -87,23 +77,6 @@ public record SharingControl(ClusterStore store, String cluster) {
 
   public void resume(String scheduler) {
     change(policy -> policy.withPause(scheduler, false));
-  }
-
-  private void requireSupport() {
-    Catalog seen = store.current();
-    Versions.require(seen, ClusterLevel.V0_4, "This rule");
-    // Managers before 0.3.0 are not listed. They name the connections of agents by a bare UUID.
-    Optional<String> old =
-        seen.view()
-            .scan(Keys.AGENTS.under())
-            .filter(
-                row -> row.content() instanceof Value name && name.text().matches("[0-9a-f-]{36}"))
-            .map(row -> "of instance " + Keys.last(row.key()))
-            .findFirst();
-    if (old.isPresent()) {
-      throw EcsException.client(
-          "The manager %s is of release 0.3.0 or older. Upgrade all managers first.", old.get());
-    }
   }
 
   private void change(UnaryOperator<SharingPolicy> change) {

@@ -33,7 +33,7 @@ record SubmissionRow(
     @Nullable Map<String, String> tags,
     @Nullable Boolean distinctInstance,
     @Nullable String sameAttribute) {
-  /** The time is a tag, because schedulers of earlier releases refuse a row with a new field. */
+  /** The time is a tag, which any client can write. */
   static final String TIME_TAG = "ordinal:submitted-at";
 
   static SubmissionRow of(Submission submission, Instant submittedAt) {

@@ -16,11 +16,6 @@ import java.util.Optional;
  */
 public record WaitingTask(
     TaskQueue queue, String name, Submission submission, Need need, Instant submittedAt) {
-  /** One that was submitted at {@link Instant#EPOCH}. */
-  public WaitingTask(TaskQueue queue, String name, Submission submission, Need need) {
-    this(queue, name, submission, need, Instant.EPOCH);
-  }
-
   public int priority() {
     return submission.priority();
   }

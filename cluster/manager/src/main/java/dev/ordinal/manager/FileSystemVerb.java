@@ -5,10 +5,8 @@ import com.google.common.primitives.Booleans;
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.FeatureRows;
-import dev.ordinal.manager.catalog.Versions;
 import dev.ordinal.manager.directory.FeatureUpkeep;
 import dev.ordinal.manager.inspect.MachineFindings;
-import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.network.FileSource;
 import dev.ordinal.manager.program.JsonOption;
@@ -74,9 +72,6 @@ final class FileSystemVerb extends ShowOrChangeVerb {
       throw EcsException.client(
           "The cluster %s has no file system %s. Add it with --nfs or --path.", cluster, named);
     } else if (named != null && changes()) {
-      if (!FeatureRows.of(store.latest(), cluster).fileSystems().containsKey(named)) {
-        Versions.require(store.latest(), ClusterLevel.V0_6, "A file system");
-      }
       store.update(draft ->
           draft.put(
               FeatureRows.CLUSTERS, cluster, FeatureRows.of(draft, cluster).with(named, source())));

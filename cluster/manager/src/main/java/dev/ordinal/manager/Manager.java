@@ -7,10 +7,9 @@ import dev.ordinal.common.Internal;
 import dev.ordinal.http.HttpListener;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.history.ArchiveMigration;
+import dev.ordinal.manager.migration.Migration;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
-import dev.ordinal.manager.model.Released;
 import dev.ordinal.manager.program.ListenAddress;
 import dev.ordinal.manager.webhooks.WebhookDeliveries;
 import java.net.InetAddress;
@@ -54,7 +53,7 @@ public final class Manager implements AutoCloseable {
     this.server = core.handlers().listen(settings.address());
     this.url = settings.advertised().orElseGet(() -> url(settings.address(), server.port()));
     core.start(url);
-    core.surveyVolumes();
+    core.keepMigrated();
     core.boundChangeRecords();
     core.followHostGrants();
     this.webhooks = new WebhookDeliveries(client, core.store(), settings.realm());
@@ -111,43 +110,7 @@ public final class Manager implements AutoCloseable {
       }
     }
 
-    /** Without a file of access keys. */
-    @Released
-    public Settings(
-        List<String> store,
-        InetSocketAddress address,
-        Realm realm,
-        Map<String, String> secrets,
-        long instancesMax,
-        Duration stoppedKept,
-        Optional<Path> secretKey,
-        Optional<URI> advertised) {
-      this(
-          store,
-          address,
-          realm,
-          secrets,
-          instancesMax,
-          stoppedKept,
-          secretKey,
-          advertised,
-          Optional.empty());
-    }
-
-    /** Other managers reach it where it listens. */
-    @Released
-    public Settings(
-        List<String> store,
-        InetSocketAddress address,
-        Realm realm,
-        Map<String, String> secrets,
-        long instancesMax,
-        Duration stoppedKept,
-        Optional<Path> secretKey) {
-      this(store, address, realm, secrets, instancesMax, stoppedKept, secretKey, Optional.empty());
-    }
-
-    /** Without a key for the secrets of tasks. */
+    /** Without key files, and reachable where it listens. */
     public Settings(
         List<String> store,
         InetSocketAddress address,
@@ -155,22 +118,36 @@ public final class Manager implements AutoCloseable {
         Map<String, String> secrets,
         long instancesMax,
         Duration stoppedKept) {
-      this(store, address, realm, secrets, instancesMax, stoppedKept, Optional.empty());
+      this(
+          store,
+          address,
+          realm,
+          secrets,
+          instancesMax,
+          stoppedKept,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
     }
   }
 
   /**
    * Begins.
    *
-   * @throws EcsException if the store does not answer
+   * @throws EcsException if the store does not answer, or a manager runs that is too old
    */
   public static Manager start(Settings settings) {
     OrdinalClient client = OrdinalClient.builder(settings.store()).name("cluster-manager").build();
-    new ArchiveMigration(client, settings.stoppedKept()).run();
+    try {
+      new Migration(client, settings.stoppedKept()).beforeStart();
+    } catch (EcsException refused) {
+      client.close();
+      throw refused;
+    }
     Manager manager = new Manager(settings, client, Optional.empty());
     try {
       Catalog _ = manager.core.store().currentAtStart();
-      manager.core.recordVersions(manager.url, true);
+      manager.core.recordVersion(manager.url);
       manager.jobs = new SchedulerOnDemand(manager.core.store(), settings.realm());
       return manager;
     } catch (EcsException unreachable) {
@@ -182,9 +159,7 @@ public final class Manager implements AutoCloseable {
   /** Begins on the client and the mirror of {@code shared}, which it leaves open. */
   @Internal
   public static Manager on(ClusterStore shared, Settings settings) {
-    Manager manager = new Manager(settings, shared.client(), Optional.of(shared));
-    manager.core.recordVersions(manager.url, false);
-    return manager;
+    return new Manager(settings, shared.client(), Optional.of(shared));
   }
 
   /** The port that it listens on. */

@@ -18,7 +18,9 @@ import dev.ordinal.manager.api.EcsApi;
 import dev.ordinal.manager.callers.RequestLog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.FeatureRows;
+import dev.ordinal.manager.catalog.ManagerVersion;
 import dev.ordinal.manager.catalog.Presence;
+import dev.ordinal.manager.catalog.Versions;
 import dev.ordinal.manager.channel.LiveUse;
 import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.directory.Directories;
@@ -30,7 +32,9 @@ import dev.ordinal.manager.http.RequestHandlers;
 import dev.ordinal.manager.keys.AccessKeys;
 import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.metrics.UsageService;
+import dev.ordinal.manager.migration.Migration;
 import dev.ordinal.manager.model.Cluster;
+import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.output.LogsService;
@@ -41,8 +45,6 @@ import dev.ordinal.manager.secrets.SecretReader;
 import dev.ordinal.manager.timers.Autoscaler;
 import dev.ordinal.manager.timers.HostGrants;
 import dev.ordinal.manager.timers.Timers;
-import dev.ordinal.manager.timers.VersionRecorder;
-import dev.ordinal.manager.timers.VolumeSurvey;
 import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -175,17 +177,13 @@ public final class ManagerCore implements AutoCloseable {
         logging("old records of changes could not be deleted", () -> log.retention().run()));
   }
 
-  /**
-   * Records the older managers, and this one if it is separate. A node records its servers itself.
-   * It begins late, because a restored store still lists the managers of lost servers.
-   */
-  void recordVersions(URI url, boolean isSeparate) {
+  /** Records the release of a separate manager. A node records its servers itself. */
+  void recordVersion(URI url) {
+    ManagerVersion own = ManagerVersion.at(url.toString(), ClusterLevel.OWN_RELEASE);
     Runnable chore =
-        logging("the versions could not be recorded", new VersionRecorder(store, url, isSeparate));
-    if (isSeparate) {
-      chore.run();
-    }
-    repeat("versions", isSeparate ? REPAIR_PAUSE : SWEEP_PAUSE, chore);
+        logging("the version could not be recorded", () -> Versions.putManager(store, own));
+    chore.run();
+    repeat("versions", REPAIR_PAUSE, chore);
   }
 
   /** Starts to extend the right to use the host to the work that teams have submitted before. */
@@ -197,15 +195,13 @@ public final class ManagerCore implements AutoCloseable {
         logging("a team's work could not be given the right --use-host", grants));
   }
 
-  /** Records the volumes of the work that older releases have started, now and later. */
-  void surveyVolumes() {
-    Runnable chore = logging("the volumes could not be recorded", new VolumeSurvey(store));
-    runUntilClosed(
-        "volumes",
-        () -> {
-          chore.run();
-          repeat(SWEEP_PAUSE, chore);
-        });
+  /** Starts to watch for a restore, and for the cluster's next level. */
+  void keepMigrated() {
+    Migration migration = new Migration(store.client(), stoppedKept);
+    repeat(
+        "migration",
+        SWEEP_PAUSE,
+        logging("the rows could not be migrated", () -> migration.runIfDue(store.latest())));
   }
 
   private Runnable logging(String problem, Runnable chore) {
@@ -221,11 +217,8 @@ public final class ManagerCore implements AutoCloseable {
   }
 
   private void repeat(String name, Duration pause, Runnable chore) {
-    runUntilClosed(name, () -> repeat(pause, chore));
-  }
-
-  private void runUntilClosed(String name, Runnable work) {
-    Host.Worker worker = host.start(name, Thread.ofPlatform().daemon().factory(), work);
+    Host.Worker worker =
+        host.start(name, Thread.ofPlatform().daemon().factory(), () -> repeat(pause, chore));
     var _ = closed.thenRun(worker::interrupt);
   }
 

@@ -9,10 +9,8 @@ import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.catalog.PoolRow;
-import dev.ordinal.manager.catalog.Versions;
 import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.inspect.MachineFindings;
-import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
@@ -123,8 +121,6 @@ final class NetworkVerb extends ShowOrChangeVerb {
     if (before == null && setting != Switch.ON) {
       Preconditions.checkArgument(!hasOptions(), "the network is off; add the word on");
       return;
-    } else if (setting == Switch.ON && features.openNetwork().isEmpty()) {
-      Versions.require(seen, ClusterLevel.V0_6, "The network");
     }
     Cidr block =
         before != null && (range == null || Cidr.of(range).equals(before.range()))

@@ -54,7 +54,7 @@ final class SharesVerb extends Verb {
       out().printf("%nPreemption is %s.%n", report.preemption() ? "on" : "off");
       printCapacity(report);
       if (!report.supported()) {
-        out().println("A manager is of release 0.3.0. Upgrade it, so that all rules apply.");
+        out().println("A manager is too old for this release. See 'ordinal cluster versions'.");
       }
       report
           .paused()

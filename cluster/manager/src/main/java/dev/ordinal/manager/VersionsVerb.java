@@ -43,6 +43,7 @@ final class VersionsVerb extends ClusterVerb {
     Catalog seen = context.store().current();
     Result result = new Result(Versions.level(seen).number(), Versions.all(seen));
     json.printOr(result, () -> print(result));
+    Versions.unsupported(seen).ifPresent(old -> err().println(old.upgradePath()));
     return 0;
   }
 

@@ -7,9 +7,7 @@ import dev.ordinal.manager.access.Team;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Draft;
-import dev.ordinal.manager.catalog.Versions;
 import dev.ordinal.manager.catalog.VolumeRows;
-import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.terminal.Table;
@@ -106,7 +104,6 @@ final class VolumeVerb extends ShowOrChangeVerb {
           "The volume %s has data of %s. If the team %s may have all that, add --force.",
           before.name(), listed(before.users()), next);
     }
-    Versions.require(draft, ClusterLevel.V0_7, "Handing a volume over");
     draft.put(VolumeRows.SHELF.in(cluster), before.name(), before.handedTo(next));
   }
 

@@ -1,6 +1,5 @@
 package dev.ordinal.batch;
 
-import com.google.common.base.Suppliers;
 import dev.ordinal.batch.model.Dependency;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
@@ -21,9 +20,7 @@ import dev.ordinal.manager.catalog.Attribution;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Clusters;
 import dev.ordinal.manager.catalog.Confinements;
-import dev.ordinal.manager.catalog.Versions;
 import dev.ordinal.manager.catalog.VolumeRows;
-import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Entitlement;
@@ -35,7 +32,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +39,6 @@ import org.jspecify.annotations.Nullable;
 final class JobAdmission {
   private final Catalog seen;
   private final Rights rights;
-  private final Supplier<ClusterLevel> level;
   private final Map<String, Queue> queues = new HashMap<>();
 
   /** By cluster and requested share. */
@@ -60,7 +55,6 @@ final class JobAdmission {
   JobAdmission(Catalog seen, Rights rights) {
     this.seen = seen;
     this.rights = rights;
-    this.level = Suppliers.memoize(() -> Versions.level(seen));
   }
 
   /** Returns the job with the ARN of its definition, or throws why it cannot run. */
@@ -80,8 +74,7 @@ final class JobAdmission {
         asked
             .with()
             .request(request.withTaskDefinition(definition.taskDefinitionArn()))
-            .customScheduler(
-                asked.schedule() == null ? customScheduler(request) : schedulerOf(request))
+            .customScheduler(customScheduler(request))
             .dependsOn(
                 dependencies.stream().map(each -> resolve(each, request).id()).distinct().toList())
             .waitsFor(
@@ -99,20 +92,11 @@ final class JobAdmission {
   }
 
   private void checkNewUse(JobRequest request, TaskDefinition definition) {
-    if (request.options() != null) {
-      require(ClusterLevel.V0_5, "An option of this job");
-    }
     if (StoredRequest.variables(request).containsKey(Confinement.VARIABLE)) {
       throw EcsException.client(
           "The variable %s is reserved. Choose another name.", Confinement.VARIABLE);
     }
     VolumeRows.check(seen, request.cluster(), request.volumeUse(definition), List.of());
-  }
-
-  private void require(ClusterLevel needed, String use) {
-    if (!level.get().includes(needed)) {
-      Versions.require(seen, needed, use);
-    }
   }
 
   /** Returns the request of a team with its share, its limits, and a size for a bare image. */
@@ -159,21 +143,9 @@ final class JobAdmission {
 
   /** Returns the custom scheduler of a job that joins the queue now, or null. */
   @Nullable String customScheduler(JobRequest request) {
-    String name = schedulerOf(request);
-    if (name != null) {
-      requirePlans(name);
-    }
-    return name;
-  }
-
-  private @Nullable String schedulerOf(JobRequest request) {
     return queues
         .computeIfAbsent(request.cluster(), cluster -> Queue.of(seen, cluster))
         .customSchedulerOf(request);
-  }
-
-  void requirePlans(String scheduler) {
-    require(ClusterLevel.V0_6, "A job of the scheduler " + scheduler);
   }
 
   static void requireUse(Rights rights, JobRequest request, TaskDefinition definition) {

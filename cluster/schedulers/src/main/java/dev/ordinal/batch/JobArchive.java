@@ -86,7 +86,7 @@ final class JobArchive {
     Job job = state.job();
     if (JobRows.head(draft, job.name()).equals(Optional.of(job))) {
       Key key = ArchiveKeys.of(Job.SHELF.key(job.name()));
-      // A command of release 0.4.0 can submit a name that the archive has.
+      // A job that release 0.4.0 stored may have a name that the archive has.
       draft
           .view()
           .get(key)

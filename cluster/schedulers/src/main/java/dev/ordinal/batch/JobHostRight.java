@@ -8,7 +8,6 @@ import dev.ordinal.common.Internal;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.model.Confinement;
-import dev.ordinal.workload.JobConfinement;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,14 +16,11 @@ import java.util.Optional;
 public record JobHostRight(String cluster, String team) {
   /** Returns the names of the jobs that {@link #extendTo} would change. */
   public List<String> lackedBy(Catalog seen) {
-    return JobConfinement.SHELF
-        .names(seen, "")
-        .filter(name -> extended(seen, name).isPresent())
-        .toList();
+    return Job.SHELF.names(seen, "").filter(name -> extended(seen, name).isPresent()).toList();
   }
 
   public void extendTo(Draft draft, String name) {
-    extended(draft, name).ifPresent(job -> JobRows.putHead(draft, job));
+    extended(draft, name).ifPresent(job -> draft.put(Job.SHELF, name, job));
   }
 
   private Optional<Job> extended(Catalog seen, String name) {

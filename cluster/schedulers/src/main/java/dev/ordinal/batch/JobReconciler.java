@@ -15,7 +15,6 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.StoreClock;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
-import dev.ordinal.workload.JobConfinement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,9 +35,6 @@ public final class JobReconciler implements Reconciler {
 
   /** The item that cleans up after deleted jobs and clusters. */
   private static final Name LEFTOVERS = new Name("", "leftovers");
-
-  /** The item of {@link ConfinementRepair}. */
-  private static final Name CONFINEMENTS = new Name("", "confinements");
 
   private final Engine engine;
   private final StoreClock clock;
@@ -81,7 +77,7 @@ public final class JobReconciler implements Reconciler {
           .forEach(queue.index()::remove);
     });
     return Streams.concat(
-            Stream.of(CONFINEMENTS, LEFTOVERS),
+            Stream.of(LEFTOVERS),
             seen.clusters().stream().map(cluster -> item(cluster.clusterName())),
             withSchedules(seen),
             QueueOutlet.all(seen).map(JobReconciler::rowsItem))
@@ -92,7 +88,6 @@ public final class JobReconciler implements Reconciler {
   public List<Name> affected(Catalog seen, Touched change) {
     List<Slice.Id> ofRows = new ArrayList<>();
     change.others().forEach(key -> JobRows.sliceAt(key).ifPresent(ofRows::add));
-    change.on(JobConfinement.SHELF).forEach(job -> ofRows.add(new Slice.Id(job, 0)));
     boolean hasOtherRows = ofRows.size() < change.others().size();
     // A job's own row comes before those of its slices.
     List<Slice.Id> slices =
@@ -122,14 +117,7 @@ public final class JobReconciler implements Reconciler {
     for (Name instance : change.instances()) {
       Optional.ofNullable(queues.get(instance.cluster())).ifPresent(QueueRunner::instancesChanged);
     }
-    boolean needsRepair =
-        slices.stream()
-                .anyMatch(slice -> slice.index() == 0 && ConfinementRepair.isDue(seen, slice.job()))
-            || (hasOtherRows
-                && change.on(Schedule.SHELF).stream()
-                    .anyMatch(name -> ConfinementRepair.lacksCopy(seen, name)));
-    return Streams.concat(
-            needsRepair ? Stream.of(CONFINEMENTS) : Stream.empty(),
+    return Stream.concat(
             clusters.stream().map(JobReconciler::item),
             hasOtherRows ? sourcesOfJobs(seen, change) : Stream.empty())
         .toList();
@@ -154,9 +142,6 @@ public final class JobReconciler implements Reconciler {
   public Revisit reconcile(Catalog seen, Name item, Shares shares) {
     if (item.equals(LEFTOVERS)) {
       return removeLeftovers(seen);
-    } else if (item.equals(CONFINEMENTS)) {
-      ConfinementRepair.run(engine.store(), seen);
-      return Revisit.NEVER;
     } else if (item.name().equals(SCHEDULES)) {
       return runSchedules(seen, item.cluster());
     } else if (item.name().contains("/")) {

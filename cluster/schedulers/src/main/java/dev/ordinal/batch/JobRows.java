@@ -24,7 +24,6 @@ import dev.ordinal.manager.catalog.UnreadableRowException;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.TaskDefinition;
-import dev.ordinal.workload.JobConfinement;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -197,20 +196,10 @@ public final class JobRows {
     }
   }
 
-  /** Writes the own row of a job, whatever is stored, and the limits of its team. */
-  static void putHead(Draft draft, Job job) {
-    draft.put(Job.SHELF, job.name(), job);
-    job.request()
-        .confinement()
-        .ifPresent(each ->
-            draft.put(
-                JobConfinement.SHELF, job.name(), new JobConfinement(job.submittedAt(), each)));
-  }
-
   /** Writes all rows of a job, whatever is stored. */
   static void putAll(Draft draft, List<Slice> slices) {
     Job job = slices.getFirst().job();
-    putHead(draft, job);
+    draft.put(Job.SHELF, job.name(), job);
     if (job.isLarge()) {
       slices.forEach(
           slice -> draft.put(Slice.SHELF, row(slice.id()), new Slice.Stored(slice.parts())));
@@ -227,9 +216,6 @@ public final class JobRows {
 
   static void delete(Draft draft, Job job) {
     draft.delete(Job.SHELF, job.name());
-    if (job.request().confinement().isPresent()) {
-      draft.delete(JobConfinement.SHELF, job.name());
-    }
     if (job.isLarge()) {
       draft.writes().deleteRange(KeyRange.prefix(Slice.SHELF.key(job.name() + ".")));
     }

@@ -102,7 +102,7 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
           requireRoom(1);
           requireAbsent(draft, name);
           draft.writes().require(Guard.absent(ArchiveKeys.of(row)));
-          JobRows.putHead(draft, job);
+          draft.put(Job.SHELF, job.name(), job);
           return job;
         };
     return SharedCommits.create(store, cluster, row, addition);
@@ -162,7 +162,7 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
 
   static void add(Draft draft, Job job) {
     requireNew(draft, job.name());
-    JobRows.putHead(draft, job);
+    draft.put(Job.SHELF, job.name(), job);
   }
 
   /**

@@ -188,8 +188,7 @@ final class QueueRunner {
     }
     archivedAtMillis = now.millis();
     List<Job> old = index.agenda().toArchive(now, REMOVALS_MAX);
-    boolean hasMoved =
-        !old.isEmpty() && Archiver.isSupported(store.latest()) && remove(old, Jobs::archive);
+    boolean hasMoved = !old.isEmpty() && remove(old, Jobs::archive);
     if (hasMoved && old.size() == REMOVALS_MAX) {
       archivedAtMillis = 0;
     }
@@ -205,11 +204,6 @@ final class QueueRunner {
 
   /** Returns whether there were tasks to start, or room was reserved. */
   private boolean plan() {
-    Catalog before = store.latest();
-    // A scheduler of release 0.3.0 holds room in the counters.
-    before.held(cluster).keySet().stream()
-        .filter(group -> group.startsWith(Job.GROUP))
-        .forEach(group -> store.giveBack(before, cluster, group));
     Catalog seen = store.latest();
     if (empty == null) {
       empty = new EmptyCluster(seen, cluster);

@@ -102,6 +102,6 @@ final class Reruns {
           JobArchive.deleteBundles(draft, old);
         });
     Dependencies.dropOutcome(draft, rerun);
-    JobRows.putHead(draft, rerun);
+    draft.put(Job.SHELF, rerun.name(), rerun);
   }
 }

@@ -119,7 +119,6 @@ final class RowAdapter {
     try {
       Jobs.requireActive(seen, queue.cluster());
       Jobs.requireRoom(storedJobs, 1);
-      new JobAdmission(seen, Rights.ALL).requirePlans(queue.scheduler());
     } catch (EcsException refused) {
       return Optional.of(
           Diagnosis.of(new WaitReason.Invalid(String.valueOf(refused.getMessage())))

@@ -167,7 +167,7 @@ public record ServiceTasks(Engine engine, InstantSource clock, ServicePreemption
         / HOUR_MILLIS;
   }
 
-  /** Reads the service itself, because managers of release 0.3.0 count no generations. */
+  /** Whether the goal of the service has changed since {@code seen}. */
   private boolean hasChanged(Catalog seen, Service service) {
     Function<Catalog, Optional<List<?>>> goal =
         catalog ->

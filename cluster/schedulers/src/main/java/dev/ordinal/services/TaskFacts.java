@@ -72,7 +72,7 @@ public final class TaskFacts {
         .plusSeconds(Objects.requireNonNullElse(check.startPeriod(), 0));
   }
 
-  /** A container that an old agent has started has no check, also after the agent is upgraded. */
+  /** A container that was started without its check has none, even if its agent now runs checks. */
   private boolean runsChecks(Task task) {
     return !NoEffect.includes(task, "healthCheck")
         && seen.instance(task.clusterName(), task.instanceId()).stream()

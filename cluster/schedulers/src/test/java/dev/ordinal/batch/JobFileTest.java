@@ -45,11 +45,19 @@ class JobFileTest {
     TaskSettings gpus = new TaskSettings(null, null, "2", null, null, null);
     assertThat(read(text, charset))
         .containsExactly(
+            Map.entry("b", JobRequest.builder("lab", "d").settings(gpus).build()),
             Map.entry(
-                "b",
-                new JobRequest("lab", "d", List.of(), 1, false, 0, "default", 0, 0, gpus, null)),
-            Map.entry(
-                "a", new JobRequest("lab", "d", List.of("x"), 2, true, 3, "s", 4, 5, all, null)));
+                "a",
+                JobRequest.builder("lab", "d")
+                    .command(List.of("x"))
+                    .count(2)
+                    .gang(true)
+                    .priority(3)
+                    .share("s")
+                    .retries(4)
+                    .deadlineSeconds(5)
+                    .settings(all)
+                    .build()));
   }
 
   @ParameterizedTest

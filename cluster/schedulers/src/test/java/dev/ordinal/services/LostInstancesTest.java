@@ -26,9 +26,17 @@ class LostInstancesTest {
             List.of(),
             List.of(),
             new Moment(0),
+            null,
             null);
     return new InstanceState(
-        "default", id, instance, 1, agentConnected, new Free(0, 0, new TreeSet<>()), List.of());
+        "default",
+        id,
+        instance,
+        1,
+        agentConnected,
+        new Free(0, 0, new TreeSet<>()),
+        List.of(),
+        List.of());
   }
 
   /** Whose tasks are missed where two instances are so. */

@@ -67,7 +67,7 @@ class BatchLifeIT {
     jobs.submit("many", JobSpec.of("grade", 6).withShare("x"));
     jobs.submit("few", JobSpec.of("grade", 2).withShare("y"));
     jobs.submit("gang", JobSpec.gang("grade", PLACES).withShare("x"));
-    JobRequest later = new JobRequest("default", "grade", List.of(), 1, false, 0, "x", 0, 0);
+    JobRequest later = JobRequest.builder("default", "grade").share("x").build();
     Forecast forecast = new Jobs(store, cluster::now).tryOut("later", later);
     assertThat(forecast.reason("later")).contains(new WaitReason.Behind("many"));
     assertThat(store.current().on(Job.SHELF, "later")).as("nothing was written").isEmpty();

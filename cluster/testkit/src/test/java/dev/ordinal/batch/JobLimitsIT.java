@@ -47,7 +47,10 @@ class JobLimitsIT {
   void jobsWithLongRowsAreSubmittedCancelledAndDeleted() {
     // Each character has three bytes, so 200 such rows exceed a transaction.
     JobRequest wish =
-        new JobRequest("default", "huge", List.of("語".repeat(7_900)), 1, false, 0, "x", 0, 0);
+        JobRequest.builder("default", "huge")
+            .command(List.of("語".repeat(7_900)))
+            .share("x")
+            .build();
     SequencedMap<String, JobRequest> file = new LinkedHashMap<>();
     IntStream.range(0, 200).forEach(number -> file.put("job-" + number, wish));
 
@@ -105,7 +108,8 @@ class JobLimitsIT {
   }
 
   private void submitGang(String name, String definition, int count) {
-    jobs.submit(name, new JobRequest("default", definition, List.of(), count, true, 0, "x", 0, 0));
+    jobs.submit(
+        name, JobRequest.builder("default", definition).count(count).gang(true).share("x").build());
   }
 
   private String why(String job) {
@@ -119,7 +123,7 @@ class JobLimitsIT {
   @Test
   void endedJobsLeaveMemoryAndKeepTheirNamesAndCounts() {
     cluster.taskBehavior(_ -> TaskBehavior.exitsAfter(Duration.ofSeconds(5)));
-    JobRequest large = new JobRequest("default", "half", List.of(), 10_000, false, 0, "x", 0, 0);
+    JobRequest large = JobRequest.builder("default", "half").count(10_000).share("x").build();
     jobs.submit("large", large);
     cluster.advanceUntil(() -> jobs.job("large").count(JobTask.State.SUCCEEDED) == 4);
     Jobs direct = new Jobs(new DirectStore(cluster.client()), cluster::now);
@@ -129,7 +133,7 @@ class JobLimitsIT {
         .forEach(number ->
             file.put(
                 "job-" + number,
-                new JobRequest("default", "huge", List.of(), 1, false, 0, "x", 0, 1)));
+                JobRequest.builder("default", "huge").share("x").deadlineSeconds(1).build()));
     direct.submitAll(direct.prepare(file), Jobs.Progress.NONE);
     cluster.advance(Duration.ofMinutes(1));
 

@@ -46,7 +46,7 @@ class PipelinesIT {
   }
 
   private static JobRequest request(int count, int retries) {
-    return new JobRequest("default", "work", List.of(), count, false, 0, "x", retries, 0);
+    return JobRequest.builder("default", "work").count(count).share("x").retries(retries).build();
   }
 
   private void submitPipeline(int size, int retries) {

@@ -42,7 +42,7 @@ class SchedulesIT {
         .put(
             name,
             new Schedule.Timing(cron, "Europe/Berlin", missed, overlap),
-            new JobRequest("default", "work", List.of(), 1, false, 0, "x", 0, 0));
+            JobRequest.builder("default", "work").share("x").build());
   }
 
   private static List<JobState> runs(SimulatedCluster cluster, String name) {

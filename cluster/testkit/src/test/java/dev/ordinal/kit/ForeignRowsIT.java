@@ -9,10 +9,10 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.Subscription;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
-import dev.ordinal.manager.catalog.ChangeFollower;
-import dev.ordinal.manager.catalog.Changed;
 import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.catalog.Shelf;
+import dev.ordinal.manager.catalog.Transition;
+import dev.ordinal.manager.catalog.TransitionFollower;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.testkit.JobSpec;
@@ -65,16 +65,13 @@ class ForeignRowsIT {
   }
 
   /** Reads the journal as the managers do for events. */
-  private static final class Follower implements ChangeFollower {
+  private static final class Follower implements TransitionFollower {
     final Set<String> tasks = new HashSet<>();
 
     @Override
-    public void changed(Changed changed) {
-      changed.tasks().forEach(task -> tasks.add(task.id()));
+    public void committed(Transition transition) {
+      transition.changed().tasks().forEach(task -> tasks.add(task.id()));
     }
-
-    @Override
-    public void passed(long order) {}
 
     @Override
     public void ended(RuntimeException why) {}

@@ -142,6 +142,7 @@ final class LargeCluster implements AutoCloseable {
             List.of(Resource.amount(Resource.CPU, 4096), Resource.amount(Resource.MEMORY, 8192)),
             attributes,
             now(),
+            null,
             null);
     draft.put(NAME, id, instance);
     draft.createRoom(NAME, id, instance, List.of());

@@ -86,8 +86,7 @@ final class RunningCloud implements AutoCloseable {
   }
 
   void submitJob(String name, String definition, int count) {
-    JobRequest request =
-        new JobRequest("default", definition, List.of(), count, false, 0, "default", 0, 0);
+    JobRequest request = JobRequest.builder("default", definition).count(count).build();
     var _ = new Jobs(clusters, InstantSource.system()).submit(name, request);
   }
 

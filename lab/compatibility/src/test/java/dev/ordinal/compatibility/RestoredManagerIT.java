@@ -101,6 +101,8 @@ class RestoredManagerIT {
             Map.of(),
             Manager.Settings.INSTANCES_MAX,
             Manager.Settings.STOPPED_KEPT,
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty()));
   }
 

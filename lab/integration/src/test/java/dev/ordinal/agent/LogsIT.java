@@ -251,11 +251,11 @@ class LogsIT {
   }
 
   @Test
-  void anOldAgentIsNamed() {
+  void anAgentWithoutLogsIsNamed() {
     cluster.ecs().call("CreateCluster", "{'clusterName': 'old'}");
     try (FakeInstance _ = new FakeInstance(cluster.manager().port(), "old", "")) {
       assertThatThrownBy(() -> cluster.read(LogQuery.of("old", runPlain("old"))))
-          .hasMessageContaining("version 0.2.0 or older");
+          .hasMessageContaining("serves no logs");
     }
   }
 

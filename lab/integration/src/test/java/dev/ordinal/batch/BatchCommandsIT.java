@@ -104,8 +104,11 @@ class BatchCommandsIT {
   private static JobRequest tiny(int count) {
     TaskSettings settings =
         new TaskSettings(8, 4, null, null, "least-fragmented", new TreeMap<>(Map.of("SEED", "7")));
-    return new JobRequest(
-        "default", "grade", List.of(), count, false, 0, "x", 0, 0, settings, null);
+    return JobRequest.builder("default", "grade")
+        .count(count)
+        .share("x")
+        .settings(settings)
+        .build();
   }
 
   private int command(String... words) {
@@ -167,7 +170,7 @@ class BatchCommandsIT {
 
   @Test
   void theJobsOfAStoreAreLimitedAndCounted() {
-    JobRequest wish = new JobRequest("default", "grade", List.of(), 1, false, 0, "x", 0, 0);
+    JobRequest wish = JobRequest.builder("default", "grade").share("x").build();
     jobs.submit("first", wish);
     SequencedMap<String, JobRequest> file = new LinkedHashMap<>(Map.of("first", wish));
     for (int i = 0; i < Jobs.JOBS_MAX; i++) {

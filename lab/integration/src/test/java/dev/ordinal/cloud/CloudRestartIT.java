@@ -60,7 +60,9 @@ class CloudRestartIT {
                   Map.of(),
                   Manager.Settings.INSTANCES_MAX,
                   Manager.Settings.STOPPED_KEPT,
-                  Optional.of(folder.resolve("key"))));
+                  Optional.of(folder.resolve("key")),
+                  Optional.empty(),
+                  Optional.empty()));
       ecs = new EcsClient(manager.port());
       ecs.call("CreateCluster", "{}");
       scheduler = ServiceScheduler.start(store.addresses(), REALM, ServiceScheduler.Pace.USUAL);

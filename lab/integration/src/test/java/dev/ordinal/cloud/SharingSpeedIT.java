@@ -63,10 +63,7 @@ class SharingSpeedIT {
       new SharingControl(store, CLUSTER).setPreemption(true);
       Job low =
           new Jobs(store, InstantSource.system())
-              .submit(
-                  "low",
-                  new JobRequest(
-                      CLUSTER, "quarter", List.of(), 5 * INSTANCES, false, 0, "default", 0, 0));
+              .submit("low", JobRequest.builder(CLUSTER, "quarter").count(5 * INSTANCES).build());
       await().until(() -> store.latest().count(CLUSTER, ClusterCounter.RUNNING) == 4L * INSTANCES);
       // When this JVM first saw each number of tasks.
       Map<Integer, Long> victimsLeft = new ConcurrentHashMap<>();

@@ -82,8 +82,7 @@ class PastMomentsIT {
   void aJobLacksASchedulerUntilOneRuns() {
     manager.stopManager(); // It would start a scheduler for the job.
     try (ClusterStore store = new ClusterStore(client)) {
-      JobRequest request =
-          new JobRequest("default", "web", List.of(), 1, false, 0, "default", 0, 0);
+      JobRequest request = JobRequest.builder("default", "web").build();
       var _ = new Jobs(store, InstantSource.system()).submit("report", request);
     }
     String job = "job?cluster=default&name=report";
@@ -229,7 +228,7 @@ class PastMomentsIT {
     TaskSettings large = new TaskSettings(null, 3000, null, null, null, null);
     try (ClusterStore store = new ClusterStore(client)) {
       JobRequest gang =
-          new JobRequest("default", "web", List.of(), 2, true, 0, "default", 0, 0, large, null);
+          JobRequest.builder("default", "web").count(2).gang(true).settings(large).build();
       var _ = new Jobs(store, InstantSource.system()).submit("pair", gang);
     }
 

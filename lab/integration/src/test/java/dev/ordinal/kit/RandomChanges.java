@@ -198,16 +198,14 @@ final class RandomChanges {
 
   private void submit() {
     JobRequest job =
-        new JobRequest(
-            CLUSTER,
-            "app",
-            List.of(),
-            1 + random.nextInt(4),
-            random.nextBoolean(),
-            random.nextInt(2),
-            "share",
-            1,
-            random.nextInt(2) * 30L);
+        JobRequest.builder(CLUSTER, "app")
+            .count(1 + random.nextInt(4))
+            .gang(random.nextBoolean())
+            .priority(random.nextInt(2))
+            .share("share")
+            .retries(1)
+            .deadlineSeconds(random.nextInt(2) * 30L)
+            .build();
     String name = "job-" + log.size();
     log.add(name + " " + job);
     var _ = jobs.submit(name, job);

@@ -16,8 +16,7 @@ import tools.jackson.databind.JsonNode;
 /** Answers an {@link OutputRequest}, as fast as the manager reads. */
 public record OutputService(TaskOutput output) implements ChannelService {
   private static final String MISSING =
-      "The agent has no output of this container: it was deleted to stay within --log-total-max,"
-          + " or an agent of version 0.2.0 or older ran it.";
+      "The agent has no output of this container: it was deleted to stay within --log-total-max.";
 
   @Override
   public void serve(JsonNode body, MessageChannel channel)

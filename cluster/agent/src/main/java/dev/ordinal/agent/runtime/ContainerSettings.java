@@ -69,12 +69,9 @@ record ContainerSettings(PayloadMessage.OfTask task, PayloadMessage.OfContainer 
     return labels;
   }
 
-  /** Managers of version 0.2.0 send the mode only among the settings for Docker. */
   String networkMode() {
-    String mode =
-        Objects.requireNonNullElse(
-            task.networkMode(), hostConfig().path("NetworkMode").asString(""));
-    return mode.isEmpty() ? BRIDGE : mode;
+    String mode = task.networkMode();
+    return mode == null || mode.isEmpty() ? BRIDGE : mode;
   }
 
   /** The command with its override; empty: that of the image. */

@@ -17,9 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -258,9 +256,7 @@ public final class DockerRuntime implements ContainerRuntime {
   @Override
   public void evict(String task) throws InterruptedException {
     forget(task);
-    for (TaskCgroups each : cgroupsOfAllReleases()) {
-      removeCgroup(task, Optional.of(each));
-    }
+    removeCgroup(task, cgroups());
   }
 
   /** Removes the task's cgroup, if it has one. Its containers must have ended. */
@@ -339,19 +335,6 @@ public final class DockerRuntime implements ContainerRuntime {
 
   /** Empty: the agent cannot limit a task as a whole. */
   Optional<TaskCgroups> cgroups() throws InterruptedException {
-    return cgroupsBelow(CgroupParent::resolved);
-  }
-
-  /** Where the cgroup of a task may be. Release 0.7.0 took a relative parent as absolute. */
-  List<TaskCgroups> cgroupsOfAllReleases() throws InterruptedException {
-    return Stream.concat(cgroups().stream(), cgroupsBelow(CgroupParent::configured).stream())
-        .flatMap(TaskCgroups::withEarlier)
-        .distinct()
-        .toList();
-  }
-
-  private Optional<TaskCgroups> cgroupsBelow(Function<CgroupParent, String> path)
-      throws InterruptedException {
     if (!isHere()) {
       return Optional.empty();
     }
@@ -359,7 +342,7 @@ public final class DockerRuntime implements ContainerRuntime {
     CgroupParent parent = cgroupParent.get();
     return TaskCgroups.of(
         driver,
-        driver.equals("systemd") ? parent.configured() : path.apply(parent),
+        driver.equals("systemd") ? parent.configured() : parent.resolved(),
         CgroupCounters.ROOT);
   }
 

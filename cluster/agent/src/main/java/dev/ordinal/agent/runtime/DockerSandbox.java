@@ -33,10 +33,7 @@ final class DockerSandbox implements TaskSandbox {
 
   private volatile Optional<CgroupCounters> cgroup = Optional.empty();
 
-  /** Where its containers were found, which may be the place of an earlier release. */
-  private volatile Optional<TaskCgroups> foundIn = Optional.empty();
-
-  /** Whether a container is outside the task's cgroup, as older agents have left some. */
+  /** Whether a container is outside the task's cgroup, as after a change of Docker's settings. */
   private volatile boolean hasStrayContainer;
 
   DockerSandbox(PayloadMessage.OfTask task, DockerRuntime runtime) {
@@ -88,15 +85,11 @@ final class DockerSandbox implements TaskSandbox {
       hasPause = true;
     }
     String parent = found.get().at("/HostConfig/CgroupParent").asString("");
-    runtime.cgroupsOfAllReleases().stream()
+    runtime
+        .cgroups()
         .filter(each -> each.parent(id).equals(parent))
-        .findFirst()
         .ifPresentOrElse(
-            each -> {
-              foundIn = Optional.of(each);
-              cgroup = Optional.of(each.counters(id));
-            },
-            () -> hasStrayContainer = true);
+            each -> cgroup = Optional.of(each.counters(id)), () -> hasStrayContainer = true);
     listAliases(container, found.get());
     return Optional.of(
         new DockerContainer(new ContainerSettings(task, container), found.get(), runtime));
@@ -119,10 +112,6 @@ final class DockerSandbox implements TaskSandbox {
         && users.stream().allMatch(each -> each.hostConfig().path("Dns").isEmpty())) {
       runtime.directory().orElseThrow().hostsFiles().add(task.arn(), file, resolver);
     }
-  }
-
-  private Optional<TaskCgroups> cgroups() throws InterruptedException {
-    return foundIn.isPresent() ? foundIn : runtime.cgroups();
   }
 
   @Override
@@ -188,7 +177,7 @@ final class DockerSandbox implements TaskSandbox {
   /** Makes what the containers share, unless it is there. */
   private synchronized ContainerShape prepare() throws StartFailed, InterruptedException {
     String id = ContainerSettings.id(task.arn());
-    Optional<TaskCgroups> cgroups = cgroups();
+    Optional<TaskCgroups> cgroups = runtime.cgroups();
     try {
       if (cgroups.isPresent()) {
         runtime.prepareCgroups();
@@ -325,7 +314,7 @@ final class DockerSandbox implements TaskSandbox {
       // It holds the task's address, which the last report frees for others.
       engine.deleteInsistently(path(task, ContainerShape.PAUSE) + "?force=true");
     }
-    DockerRuntime.removeCgroup(task.arn(), cgroups());
+    DockerRuntime.removeCgroup(task.arn(), runtime.cgroups());
     runtime.images().release(task.arn());
     runtime.directory().orElseThrow().hostsFiles().remove(task.arn());
     if (hasStarted && !hasPause && task.volumes().isEmpty()) {

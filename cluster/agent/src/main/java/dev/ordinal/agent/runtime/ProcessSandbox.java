@@ -58,7 +58,7 @@ final class ProcessSandbox implements TaskSandbox {
     return Optional.of(new VanishedContainer());
   }
 
-  /** A manager of an older release sends such a task. */
+  /** Refuses a container that needs its image, if a scheduler has placed it here anyway. */
   @Override
   public Optional<String> pull(PayloadMessage.OfContainer container) throws StartFailed {
     boolean hasCommand = !command(new ContainerSettings(task, container)).isEmpty();

@@ -6,7 +6,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Makes one cgroup for each task. Docker puts the task's containers below it, so the kernel limits
@@ -83,13 +82,6 @@ record TaskCgroups(Kind kind, Path root, String prefix) {
     String stem =
         CharMatcher.is(separator).trimFrom(kind == Kind.SYSTEMD ? above.replace(SLICE, "") : above);
     return (stem.isEmpty() ? "" : stem + separator) + ALL_TASKS + separator;
-  }
-
-  /** Returns these, and those of 0.6.0 for tasks with and without a size. */
-  Stream<TaskCgroups> withEarlier() {
-    return Stream.of(
-            prefix, "ordinal-", kind == Kind.SYSTEMD ? "system-ordinal_" : "docker/ordinal-")
-        .map(each -> new TaskCgroups(kind, root, each));
   }
 
   CgroupCounters counters(String taskId) {

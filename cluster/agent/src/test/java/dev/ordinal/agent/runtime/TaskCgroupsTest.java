@@ -60,16 +60,6 @@ class TaskCgroupsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "V2, /ordinal-ab, /docker/ordinal-ab",
-    "SYSTEMD, ordinal-ab.slice, system-ordinal_ab.slice"
-  })
-  void theCgroupsOfTheLastReleaseAreFound(TaskCgroups.Kind kind, String sized, String other) {
-    assertThat(new TaskCgroups(kind, root, "any").withEarlier().map(each -> each.parent("a-b")))
-        .contains(sized, other);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
     "/site, 0::/system/containerd, /site",
     "site, 0::/system/containerd, /system/site",
     "site, 0::/, /site",

@@ -79,7 +79,7 @@ record DefinitionCalls(ApiContext site) {
           "A task definition has at most %d characters, this one %d.", LENGTH_MAX, length);
     }
     List<Tag> tags = Tags.checked(asked.tags());
-    // Stored without host ports, so that no scheduler of any release reserves one.
+    // Stored without host ports, so that no scheduler reserves one.
     List<ContainerDefinition> containers =
         first.isAwsvpc() ? sent.stream().map(ContainerDefinition::onFreeHostPorts).toList() : sent;
     List<Attribute> required = RequiredAttributes.of(first);

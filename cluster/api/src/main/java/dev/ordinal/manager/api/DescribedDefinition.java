@@ -14,7 +14,7 @@ final class DescribedDefinition {
 
   private DescribedDefinition() {}
 
-  /** The last one is stored as {@code INACTIVE}, which every release can read. */
+  /** The last one is stored as {@code INACTIVE}. */
   enum Status {
     ACTIVE,
     INACTIVE,

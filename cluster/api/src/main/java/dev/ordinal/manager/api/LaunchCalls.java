@@ -16,13 +16,11 @@ import dev.ordinal.manager.catalog.LimitRows;
 import dev.ordinal.manager.catalog.Premises;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.catalog.Versioned;
-import dev.ordinal.manager.catalog.Versions;
 import dev.ordinal.manager.catalog.VolumeRows;
 import dev.ordinal.manager.model.CapacityProvider;
 import dev.ordinal.manager.model.CapacityProviderStrategy;
 import dev.ordinal.manager.model.ClientToken;
 import dev.ordinal.manager.model.Cluster;
-import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Kept;
@@ -116,7 +114,7 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
     TaskTemplate tasks = template(asked, request.rights(), seen);
     List<String> ids = ids(asked, count, request, Archive.including(seen));
     boolean together = isGang(asked);
-    if (mayWait(tasks, seen) && Versions.allow(seen, ClusterLevel.V0_5)) {
+    if (mayWait(tasks, seen)) {
       return runOrWait(asked, tasks, ids, together);
     }
     TaskRequests.Started started = requests.start(tasks, ids, together);

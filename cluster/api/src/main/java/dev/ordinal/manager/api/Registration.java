@@ -98,6 +98,7 @@ record Registration(ApiContext site) {
                 asked.resources(),
                 List.of(),
                 site.now(),
+                null,
                 null)
             .withAttributes(attributes);
     MixedCluster mixed = new MixedCluster(site, cluster);

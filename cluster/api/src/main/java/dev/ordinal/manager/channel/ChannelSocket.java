@@ -80,7 +80,7 @@ public final class ChannelSocket implements WebSocket.Listener {
     return reason.isPresent()
         ? new ChannelException(URLDecoder.decode(reason.get(), StandardCharsets.UTF_8))
         : new IOException(
-            "%s answers with status %d: it is no manager, or one of version 0.2.0 or older"
+            "%s answers with status %d: it is no manager"
                 .formatted(manager, refused.getResponse().statusCode()));
   }
 

@@ -77,7 +77,7 @@ public record MachineFindings(Catalog catalog, String cluster) {
   }
 
   private static Optional<String> inability(InstanceState machine) {
-    return Optional.of("it needs an agent of 0.6.0 or later with --docker")
+    return Optional.of("it needs an agent with --docker")
         .filter(_ -> !machine.instance().has(Capabilities.DIRECTORY));
   }
 

@@ -5,6 +5,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Sharing;
+import dev.ordinal.manager.catalog.Versions;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * How a cluster is shared, in one state of the store.
  *
  * @param preemption whether the operator has switched it on
- * @param supported whether all managers know these rules
+ * @param supported false while a manager runs that is too old for this release
  * @param paused the names of schedulers
  * @param capacity of all registered instances
  * @param shares those with a quota or a task, by name
@@ -111,7 +112,7 @@ public record ShareReport(
     Set<Reservation> reserved = ReservationRows.in(seen, cluster).all();
     return new ShareReport(
         policy.preemption(),
-        Sharing.isSupported(seen),
+        Versions.unsupported(seen).isEmpty(),
         List.copyOf(policy.paused()),
         capacity(seen, cluster),
         totals.entrySet().stream()

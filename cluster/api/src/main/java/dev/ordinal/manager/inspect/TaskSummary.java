@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param shortId names only this task; it is the whole ID where two begin alike
  * @param status {@code PENDING}, {@code RUNNING}, {@code STOPPING} or {@code STOPPED}
  * @param instance empty if it has none. A pending task then waits for room
- * @param cpu the units that it reserves; null from older versions
+ * @param cpu the units that it reserves
  * @param memory MiB, likewise
  * @param note the ports of a live task, or why a task has stopped
  * @param used what a stopped task has used; null: unknown
@@ -82,7 +82,7 @@ public record TaskSummary(
     }
   }
 
-  /** Returns the status, or {@code PROVISIONING}. That is no constant, as older clients lack it. */
+  /** Returns the status, or {@code PROVISIONING} for a task that waits for an instance. */
   public String statusWord() {
     return status == Status.PENDING && instance.isEmpty()
         ? UnplacedTask.PROVISIONING

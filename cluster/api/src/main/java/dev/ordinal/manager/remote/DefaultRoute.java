@@ -31,7 +31,7 @@ final class DefaultRoute {
     return store != null && store.equals(System.getenv(StoreOptions.VARIABLE));
   }
 
-  /** A store on the default ports needs no variable, and earlier releases have always used it. */
+  /** A store on the default ports needs no variable, so it comes before the endpoint. */
   private static boolean hasOnlyEndpoint() {
     return System.getenv(StoreOptions.VARIABLE) == null
         && AwsEnvironment.ofProcess()

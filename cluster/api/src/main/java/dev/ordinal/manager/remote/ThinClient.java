@@ -25,7 +25,7 @@ import java.util.OptionalInt;
 /**
  * Sends a command line to a manager without parsing it, and prints the answer. If no manager offers
  * to run it, nothing has happened, and the caller runs its whole program. That program explains
- * wrong arguments and failed connections, and works with old managers.
+ * wrong arguments and failed connections.
  */
 final class ThinClient {
   private final CommandCall call;

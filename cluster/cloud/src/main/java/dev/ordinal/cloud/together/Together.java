@@ -1,14 +1,12 @@
 package dev.ordinal.cloud.together;
 
 import dev.ordinal.agent.SimulatedFleet;
-import dev.ordinal.batch.model.Job;
 import dev.ordinal.cloud.testbed.Testbed;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.client.ManagerClient;
-import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.program.Auditor;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -176,14 +174,7 @@ public final class Together {
     return seen.tasks(Workload.CLUSTER)
         .map(Versioned::value)
         .filter(task -> task.group().startsWith("job:" + Workload.LASTING))
-        .filter(Together::wasStopped)
+        .filter(task -> task.progress().wasPreempted())
         .count();
-  }
-
-  private static boolean wasStopped(Task task) {
-    String reason = task.progress().stoppedReason();
-    // The second is the reason of releases up to 0.3.0, which --launcher can name.
-    return task.progress().wasPreempted()
-        || (reason != null && reason.startsWith(Job.STOPPED_BY_SCHEDULER));
   }
 }

@@ -144,16 +144,13 @@ final class Workload {
     Job _ =
         jobs.submit(
             "%s-%d".formatted(kind, number),
-            new JobRequest(
-                CLUSTER,
-                lasts ? LASTING : GANG,
-                List.of(),
-                count,
-                !lasts,
-                priority,
-                share,
-                RETRIES,
-                0));
+            JobRequest.builder(CLUSTER, lasts ? LASTING : GANG)
+                .count(count)
+                .gang(!lasts)
+                .priority(priority)
+                .share(share)
+                .retries(RETRIES)
+                .build());
   }
 
   /** Redeploys all services and daemons, and submits an urgent job. */

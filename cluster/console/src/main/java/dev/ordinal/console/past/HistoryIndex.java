@@ -236,16 +236,7 @@ public final class HistoryIndex<T> {
    * @throws EcsException if it was restored meanwhile
    */
   public boolean maintain() {
-    Timeline.Span retained;
-    try {
-      retained = client.timeline().retained();
-    } catch (OrdinalException failure) {
-      if (failure.kind() != OrdinalException.Kind.INVALID) {
-        throw failure;
-      }
-      restart(); // A store of release 0.2.0 has no timeline, so the index waits for its upgrade.
-      return false;
-    }
+    Timeline.Span retained = client.timeline().retained();
     Backfill<T> work = trim(retained);
     if (work != null) {
       long from = work.position();

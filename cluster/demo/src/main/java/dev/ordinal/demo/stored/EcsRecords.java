@@ -119,6 +119,7 @@ public final class EcsRecords {
         resources(shape.cpuMilli(), shape.memoryMib(), shape.gpus()),
         attributes(shape),
         now,
+        null,
         null);
   }
 

@@ -116,7 +116,7 @@ final class Volumes {
             && volume.peek("driver_opts").isEmpty()
             && volume.peek("labels").isEmpty();
     if (isPlain && isExternal) {
-      // Requiring it would need an attribute that agents of release 0.2.0 lack.
+      // Requiring it would exclude the instances whose agents report no volume drivers.
       volume.note("external", "an instance that lacks %s creates it, empty".formatted(inDocker));
     }
     return isPlain

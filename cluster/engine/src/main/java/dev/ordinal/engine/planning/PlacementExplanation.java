@@ -39,11 +39,6 @@ public record PlacementExplanation(
   public static final String FITS = "fits";
   static final String MISSING = "MISSING";
 
-  /** Creates an explanation without details. */
-  public PlacementExplanation(SortedMap<String, String> reasons) {
-    this(reasons, new TreeMap<>());
-  }
-
   /**
    * Explains the placement of a new task in the given state.
    *

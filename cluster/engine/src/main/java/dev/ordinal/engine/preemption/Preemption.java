@@ -72,7 +72,7 @@ public final class Preemption {
 
   /** Returns whose tasks the cluster's policy lets any scheduler preempt. */
   public static PreemptionOptions.Scope scope(Catalog seen, String cluster) {
-    return Sharing.policy(seen, cluster).preemption() && Sharing.isSupported(seen)
+    return Sharing.policy(seen, cluster).preemption()
         ? PreemptionOptions.Scope.ALL
         : PreemptionOptions.Scope.NONE;
   }

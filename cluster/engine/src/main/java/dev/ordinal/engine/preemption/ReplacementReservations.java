@@ -39,8 +39,7 @@ public record ReplacementReservations(Catalog seen, Draft draft) {
         && new Workloads(seen, cluster).replaces(before)
         && seen.instance(cluster, before.instanceId())
             .filter(each -> each.status() == ContainerInstance.Status.ACTIVE)
-            .isPresent()
-        && Sharing.isSupported(seen)) {
+            .isPresent()) {
       Slot slot = Slot.of(before.instanceId(), Charges.taken(seen, before), before.gpuIds());
       reserve(cluster, before.id(), before.group(), before.entitlement(), slot);
     }
@@ -50,16 +49,14 @@ public record ReplacementReservations(Catalog seen, Draft draft) {
    * Reserves resources on a new instance for each daemon that fits there, the highest rank first.
    */
   public void onNewInstance(String cluster, String id, ContainerInstance machine) {
-    if (!Sharing.isSupported(seen)) {
-      return;
-    }
     Free all =
         new Free(
             machine.registered(Resource.CPU),
             machine.registered(Resource.MEMORY),
             new TreeSet<>(),
             machine.gpuIds().stream().map(gpu -> new Gpu(gpu, Gpu.WHOLE)).toList());
-    Instance left = new InstanceState(cluster, id, machine, 0, true, all, List.of()).forPlacement();
+    Instance left =
+        new InstanceState(cluster, id, machine, 0, true, all, List.of(), List.of()).forPlacement();
 
     for (Daemon daemon : new Workloads(seen, cluster).daemons()) {
       if (Planner.obstacle(left, daemon.need(), daemon.rules()) == null) {

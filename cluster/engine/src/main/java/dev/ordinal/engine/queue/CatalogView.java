@@ -46,7 +46,6 @@ public final class CatalogView implements ClusterView {
   private final Supplier<ShareTotals> presentUsage;
   private final Supplier<List<Instance>> vacated;
   private final Supplier<PublishedHeads> heads;
-  private final Supplier<Boolean> hasNoOldManager;
   private final Supplier<Boolean> preempts;
 
   private CatalogView(
@@ -65,10 +64,7 @@ public final class CatalogView implements ClusterView {
     this.presentUsage = Suppliers.memoize(() -> ShareTotals.of(seen, cluster, 0));
     this.vacated = Suppliers.memoize(() -> Preemption.vacated(seen, cluster, now));
     this.heads = Suppliers.memoize(() -> new CatalogHeads(seen, cluster, memory, now));
-    this.hasNoOldManager = Suppliers.memoize(() -> Sharing.isSupported(seen));
-    this.preempts =
-        Suppliers.memoize(
-            () -> Sharing.policy(seen, cluster).preemption() && hasNoOldManager.get());
+    this.preempts = Suppliers.memoize(() -> Sharing.policy(seen, cluster).preemption());
   }
 
   /** Returns the view of a scheduler. */
@@ -161,7 +157,7 @@ public final class CatalogView implements ClusterView {
   @Override
   public boolean isOverdue(WaitingWork work) {
     Duration waited = Duration.ofMillis(now.millis() - work.arrival().since().millis());
-    return waited.toSeconds() >= settings.get().patienceSeconds() && hasNoOldManager.get();
+    return waited.toSeconds() >= settings.get().patienceSeconds();
   }
 
   @Override

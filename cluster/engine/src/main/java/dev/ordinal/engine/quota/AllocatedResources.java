@@ -1,7 +1,6 @@
 package dev.ordinal.engine.quota;
 
 import dev.ordinal.client.Row;
-import dev.ordinal.engine.repair.InstanceAudit;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.Keys;
@@ -26,7 +25,7 @@ public final class AllocatedResources {
     List<Row> rows = seen.view().scan(Keys.PLACED.under(cluster, instance)).toList();
     IdentityHashMap<Row, Resources> known = sizes;
     sizes = new IdentityHashMap<>(rows.size());
-    Resources sum = InstanceAudit.taken(seen, cluster, instance, List.of());
+    Resources sum = Resources.NONE;
     for (Row row : rows) {
       Resources size = known.computeIfAbsent(row, _ -> size(seen, cluster, Keys.last(row.key())));
       sizes.put(row, size);

@@ -4,7 +4,6 @@ import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Row;
 import dev.ordinal.engine.repair.CounterRepair;
-import dev.ordinal.engine.repair.InstanceAudit;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.ClusterStore;
@@ -27,8 +26,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Checks the new tasks of one instance before its agent gets them. A faulty or older scheduler may
- * have charged too little, or nothing to a share. An object serves one payload.
+ * Checks the new tasks of one instance before its agent gets them. A faulty scheduler may have
+ * charged too little, or nothing to a share. An object serves one payload.
  */
 public final class ChargeCheck {
   private static final String ADVICE = "; correct or upgrade the scheduler that started it";
@@ -110,7 +109,7 @@ public final class ChargeCheck {
                 !other.progress().isStopped()
                     && other.progress().stopCode() != Task.StopCode.TASK_FAILED_TO_START)
             .toList();
-    return InstanceAudit.taken(now, cluster, instance, staying)
+    return Charges.total(now, staying)
             .fitsIn(Resources.of(now.instance(cluster, instance).orElseThrow()))
         ? Optional.empty()
         : Optional.of("its instance has no room for it; the counters there were too high");

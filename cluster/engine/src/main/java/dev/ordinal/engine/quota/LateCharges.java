@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Charges tasks to their shares after their launch. They started before the quota was set, or a
- * program of an older release wrote their rows.
+ * Charges tasks to their shares after their launch. They started before the quota was set, or their
+ * rows have lost their charge.
  */
 public record LateCharges(ClusterStore store, String cluster) {
   /** One transaction charges at most so many tasks. */

@@ -71,9 +71,8 @@ public record CounterRepair(ClusterStore store, String cluster) {
   }
 
   /**
-   * Mends what older programs leave behind: they drop a task's charge when they rewrite its row. It
-   * also restores the bounds of instances that were overbooked. It asks the store only if there is
-   * work.
+   * Corrects the usage of shares, and restores the bounds of instances that were overbooked. It
+   * asks the store only if there is work.
    */
   public void maintain() {
     Catalog seen = store.latest();
@@ -94,7 +93,7 @@ public record CounterRepair(ClusterStore store, String cluster) {
     corrected.forEach(each ->
         LOG.atWarn()
             .addKeyValue("found", Printable.line(each.text()))
-            .log("corrected a wrong row, which a faulty or older program has left"));
+            .log("corrected a wrong row, which a faulty program has left"));
     return !corrected.isEmpty();
   }
 

@@ -13,12 +13,10 @@ import dev.ordinal.manager.catalog.Gpus;
 import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Task;
-import dev.ordinal.manager.placement.Held;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Gpu;
 import dev.ordinal.scheduler.chain.Need;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -85,28 +83,11 @@ public final class InstanceAudit {
 
   private void checkRoom(ContainerInstance instance) {
     Resources all = Resources.of(instance);
-    Resources free = all.minus(taken(seen, cluster, id, tasks.values()));
+    Resources free = all.minus(Charges.total(seen, tasks.values()));
     Key record = Keys.INSTANCES.key(cluster, id);
     checkFree(Keys.freeCpu(cluster, id), free.cpu(), all.cpu(), Group.builder().read(record));
     checkFree(
         Keys.freeMemory(cluster, id), free.memory(), all.memory(), Group.builder().read(record));
-  }
-
-  /**
-   * Returns the CPU and memory of these tasks, and what a scheduler of 0.3.0 holds on their
-   * instance.
-   */
-  public static Resources taken(
-      Catalog seen, String cluster, String instance, Collection<Task> tasks) {
-    Resources sum =
-        seen.documents()
-            .readable(seen.view().scan(Keys.HELD.under(cluster, instance)), Held.class)
-            .map(held -> new Resources(held.value().room().cpu(), held.value().room().memory(), 0))
-            .reduce(Resources.NONE, Resources::plus);
-    for (Task task : tasks) {
-      sum = sum.plus(Charges.size(seen, task));
-    }
-    return sum;
   }
 
   /** An overbooked counter becomes negative, so that every task can give back what it has. */

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of one instance's GPUs. A task without the IDs of its GPUs is not judged: release 0.2.0
- * writes such tasks, and no manager sends them to an agent.
+ * The rows of one instance's GPUs. A task without the IDs of its GPUs is not judged: no manager
+ * sends it to an agent.
  */
 final class GpuLedger {
   /** A key ends with a name-based UUID, whose last digits are those of the name's MD5 hash. */

@@ -14,7 +14,6 @@ import dev.ordinal.manager.model.ServiceDetails;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskStatus;
-import dev.ordinal.manager.placement.Held;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -84,7 +83,7 @@ final class Ledger {
         case "services" -> serve(key, read(content, Service.class));
         case "service-details" -> lose(key, read(content, ServiceDetails.class));
         case "tasks" -> touched.tasks().add(change(key, read(content, Task.class), touched));
-        case "instances", "agents", "free", "ports", "gpus", "placed", "held" -> {
+        case "instances", "agents", "free", "ports", "gpus", "placed" -> {
           String name = key.get(2) + "/" + key.get(3);
           touched.machines().add(name);
           tell(key, content, machine(name));
@@ -139,7 +138,6 @@ final class Ledger {
       case "ports" -> machine.port(key.get(4) + "/" + key.get(5), content);
       case "gpus" -> machine.gpu(key.get(4), content);
       case "placed" -> machine.place(key.get(4), content != null);
-      case "held" -> machine.hold(key.get(4), read(content, Held.class));
       default -> {
         int before = machine.isThere() ? 1 : 0;
         machine.register(read(content, ContainerInstance.class));

@@ -6,7 +6,6 @@ import dev.ordinal.client.Value;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.ContainerInstance.Status;
 import dev.ordinal.manager.model.Resource;
-import dev.ordinal.manager.placement.Held;
 import dev.ordinal.manager.reservation.Slot;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Gpu;
@@ -33,9 +32,6 @@ final class Machine {
 
   /** The IDs of the tasks that the instance's rows name. */
   private final SortedSet<String> placed = new TreeSet<>();
-
-  /** Room held for tasks that cannot start yet, by group. */
-  private final SortedMap<String, Held> held = new TreeMap<>();
 
   /** Tasks that have not stopped, by ID. */
   private final SortedMap<String, Demand> demands = new TreeMap<>();
@@ -82,11 +78,6 @@ final class Machine {
     boolean _ = isPlaced ? placed.add(task) : placed.remove(task);
   }
 
-  /** Null: the room is given back. */
-  void hold(String group, @Nullable Held now) {
-    held.compute(group, (_, _) -> now);
-  }
-
   /** Null: the task has stopped. */
   void demand(String task, @Nullable Demand demand) {
     demands.compute(task, (_, _) -> demand);
@@ -115,31 +106,24 @@ final class Machine {
           placed,
           demands.keySet());
     }
-    check(Resource.CPU, freeCpu, Demand::cpu, room -> room.room().cpu(), found);
-    check(Resource.MEMORY, freeMemory, Demand::memory, room -> room.room().memory(), found);
+    check(Resource.CPU, freeCpu, Demand::cpu, found);
+    check(Resource.MEMORY, freeMemory, Demand::memory, found);
     checkPorts(found);
     gpus.check(demands, found);
   }
 
-  private void check(
-      String resource,
-      long free,
-      ToLongFunction<Demand> demand,
-      ToLongFunction<Held> room,
-      Findings found) {
+  private void check(String resource, long free, ToLongFunction<Demand> demand, Findings found) {
     long all = instance != null && isThere() ? instance.registered(resource) : 0;
     long demanded = demands.values().stream().mapToLong(demand).sum();
-    long kept = isThere() ? held.values().stream().mapToLong(room).sum() : 0;
-    if (free < 0 || free + demanded + kept != all) {
+    if (free < 0 || free + demanded != all) {
       found.add(
           RuleViolation.Kind.ROOM,
-          "%s has %s %s, of which %s are free, %s demanded and %s held",
+          "%s has %s %s, of which %s are free and %s demanded",
           name,
           all,
           resource,
           free,
-          demanded,
-          kept);
+          demanded);
     }
   }
 

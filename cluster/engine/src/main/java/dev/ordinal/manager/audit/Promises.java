@@ -16,10 +16,7 @@ public interface Promises {
     return Optional.empty();
   }
 
-  /**
-   * Whether stopping tasks count towards the maximum of a service, unless they are lost. The
-   * schedulers of releases up to 0.3.0 do not promise that.
-   */
+  /** Whether stopping tasks count towards the maximum of a service, unless they are lost. */
   default boolean countsStoppingTasks() {
     return false;
   }

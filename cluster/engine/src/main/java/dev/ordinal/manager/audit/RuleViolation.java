@@ -8,7 +8,7 @@ package dev.ordinal.manager.audit;
 public record RuleViolation(long order, Kind kind, String detail) {
   /** The rules. */
   public enum Kind {
-    /** What an instance's tasks use, what is held and what is free do not add up to what it has. */
+    /** What an instance's tasks use and what is free do not add up to what it has. */
     ROOM,
     /** A port is not assigned to exactly the one task that needs it. */
     PORT,

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Publishes a scheduler's figures: a record in the store that disappears with its process. For one
  * thread at a time.
  */
+@Internal
 public final class Announcement implements AutoCloseable {
   /** The least time between two writes, as each one reaches everybody who follows the clusters. */
   private static final long PAUSE_NANOS = 1_000_000_000;
@@ -40,13 +41,11 @@ public final class Announcement implements AutoCloseable {
   }
 
   /** Returns the one to use in place of this, for a scheduler that sends plans for jobs. */
-  @Internal
   public Announcement ofPlans() {
     return new Announcement(host, records, Keys.SCHEDULERS.key(name() + OF_PLANS));
   }
 
   /** Returns whether a scheduler runs in a cluster, and none of its name uses the kit. */
-  @Internal
   public static boolean onlySendsPlans(Catalog seen, String cluster, String scheduler) {
     List<SchedulerFigures> named =
         seen.schedulers().stream()

@@ -24,16 +24,12 @@ import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskProtection;
 import dev.ordinal.manager.model.Webhook;
-import dev.ordinal.manager.placement.Held;
 import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Instance;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -90,6 +86,7 @@ public class Catalog {
     return readable(Keys.CLUSTERS.under(), Cluster.class).toList();
   }
 
+  @Internal
   public ClusterSettings settings(String cluster) {
     return find(Keys.CLUSTER_SETTINGS.key(cluster), ClusterSettings.class)
         .map(Versioned::value)
@@ -97,28 +94,19 @@ public class Catalog {
   }
 
   /** A capacity provider that was created; the built-in ones are not stored. */
+  @Internal
   public Optional<CapacityProvider> capacityProvider(String name) {
     return find(Keys.CAPACITY_PROVIDERS.key(name), CapacityProvider.class).map(Versioned::value);
   }
 
   /** All of them, by name. */
+  @Internal
   public Stream<CapacityProvider> capacityProviders() {
     return readable(Keys.CAPACITY_PROVIDERS.under(), CapacityProvider.class);
   }
 
   public long count(String cluster, ClusterCounter tally) {
     return view.get(Keys.count(cluster, tally)).map(row -> row.counter().value()).orElse(0L);
-  }
-
-  /**
-   * For programs of release 0.1.0.
-   *
-   * @deprecated use {@link #count(String, ClusterCounter)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // its callers are compiled already
-  public long count(String cluster, Tally tally) {
-    return count(cluster, ClusterCounter.valueOf(tally.name()));
   }
 
   public Optional<ContainerInstance> instance(String cluster, String instance) {
@@ -137,26 +125,31 @@ public class Catalog {
   }
 
   /** The name of the connection of an instance's agent; empty: it is not connected. */
+  @Internal
   public Optional<String> connection(String cluster, String instance) {
     return view.get(Keys.AGENTS.key(cluster, instance)).map(row -> row.value().text());
   }
 
-  public Optional<ManagerAddress> manager(String id) {
-    return find(Keys.MANAGERS.key(id), ManagerRow.class).map(row -> row.value().address());
+  @Internal
+  public Optional<ManagerRow> manager(String id) {
+    return find(Keys.MANAGERS.key(id), ManagerRow.class).map(Versioned::value);
   }
 
   /** The instance with its free resources, tasks and connection. */
+  @Internal
   public Optional<InstanceState> instanceState(String cluster, String instance) {
     return view.get(Keys.INSTANCES.key(cluster, instance))
         .map(row -> InstanceRows.read(view, documents, cluster, row).state());
   }
 
   /** All instances of a cluster by ID, including deregistered ones. */
+  @Internal
   public List<InstanceState> instanceStates(String cluster) {
     return instanceStatesFrom(cluster, "").toList();
   }
 
   /** The same from the ID {@code first} on. */
+  @Internal
   public Stream<InstanceState> instanceStatesFrom(String cluster, String first) {
     return view.scan(Keys.INSTANCES.from(first, cluster))
         .map(row -> InstanceRows.read(view, documents, cluster, row).state());
@@ -168,6 +161,7 @@ public class Catalog {
   }
 
   /** The same, indexed. In both, reserved room counts as taken, except a policy's own. */
+  @Internal
   public Fleet fleet(String cluster) {
     return Fleet.of(
         instanceStatesFrom(cluster, "")
@@ -177,18 +171,9 @@ public class Catalog {
             .toList());
   }
 
+  @Internal
   public InstanceRoster roster(String cluster) {
     return InstanceRoster.of(instanceStates(cluster));
-  }
-
-  /** The room held on a cluster's instances, by holder and instance. */
-  public SortedMap<String, SortedMap<String, Held>> held(String cluster) {
-    SortedMap<String, SortedMap<String, Held>> held = new TreeMap<>();
-    view.scan(Keys.HELD.under(cluster))
-        .forEach(row ->
-            held.computeIfAbsent(Keys.last(row.key()), _ -> new TreeMap<>())
-                .put(Keys.parts(row.key()).get(3), documents.read(row, Held.class)));
-    return held;
   }
 
   public Optional<Versioned<Task>> task(String cluster, String task) {
@@ -208,11 +193,6 @@ public class Catalog {
   /** The same from the ID {@code first} on. */
   public Stream<Versioned<Task>> tasksFrom(String cluster, String first) {
     return documents.readable(view.scan(Keys.TASKS.from(first, cluster)), Task.class);
-  }
-
-  /** Parses every task. For one group, use {@link #tasks(String, String)}. */
-  public Map<String, List<Task>> tasksByGroup(String cluster) {
-    return tasks(cluster).map(Versioned::value).collect(Collectors.groupingBy(Task::group));
   }
 
   /** The groups that have a stored task. */
@@ -284,6 +264,7 @@ public class Catalog {
   }
 
   /** The active services with this name in this cluster, ignoring case as DNS does. */
+  @Internal
   public Stream<Service> servicesNamed(String cluster, String name) {
     return clusters().stream()
         .map(Cluster::clusterName)
@@ -293,6 +274,7 @@ public class Catalog {
   }
 
   /** The targets of a service, by task ID. */
+  @Internal
   public List<Target> targets(Service service) {
     String cluster = service.clusterName();
     return readable(Keys.TARGETS.under(cluster, service.serviceName()), Target.class).toList();
@@ -337,6 +319,7 @@ public class Catalog {
   }
 
   /** The number of the last revision, 0 if there was none. */
+  @Internal
   public int lastRevision(String family) {
     return view.get(Keys.FAMILIES.key(family))
         .map(row -> Integer.parseInt(row.value().text()))
@@ -382,6 +365,7 @@ public class Catalog {
    * @param service null: the task belongs to none
    * @param managed whether it gets the tags that name its cluster and service
    */
+  @Internal
   public List<Tag> inheritedTags(
       String cluster,
       @Nullable String service,
@@ -406,6 +390,7 @@ public class Catalog {
   }
 
   /** What is stored for an account setting. */
+  @Internal
   public AccountSetting.Values stored(AccountSetting setting) {
     return find(Keys.SETTINGS.key(setting.wireName()), AccountSetting.Values.class)
         .map(Versioned::value)
@@ -416,6 +401,7 @@ public class Catalog {
    * The value of an account setting. A store without clusters has long ARNs, and its first cluster
    * records that. So a store with clusters and no such record comes from a release with short ARNs.
    */
+  @Internal
   public String setting(AccountSetting setting) {
     return stored(setting)
         .effective()
@@ -426,11 +412,13 @@ public class Catalog {
   }
 
   /** Whether a cluster was ever created. */
+  @Internal
   public boolean hasClusters() {
     return view.scan(Keys.CLUSTERS.under()).findAny().isPresent();
   }
 
   /** The form of the ARNs of new resources. */
+  @Internal
   public ArnFormat arnFormat(Realm realm) {
     return new ArnFormat(
         realm,
@@ -440,22 +428,26 @@ public class Catalog {
   }
 
   /** The ARN of an instance; for an unknown one, the ARN that it would get. */
+  @Internal
   public String instanceArn(Realm realm, String cluster, String id) {
     return instance(cluster, id)
         .map(ContainerInstance::containerInstanceArn)
         .orElseGet(() -> arnFormat(realm).instance(cluster, id));
   }
 
+  @Internal
   public Optional<Versioned<Webhook>> webhook(String name) {
     return documents.readable(view.get(Keys.WEBHOOKS.key(name)).stream(), Webhook.class).findAny();
   }
 
   /** All of them, by name. */
+  @Internal
   public List<Versioned<Webhook>> webhooks() {
     return documents.readable(view.scan(Keys.WEBHOOKS.under()), Webhook.class).toList();
   }
 
   /** The position of a webhook; for one that does not exist, the present. */
+  @Internal
   public Webhook.Progress progress(String webhook) {
     return find(Keys.POSTED.key(webhook), Webhook.Progress.class)
         .map(Versioned::value)
@@ -468,6 +460,7 @@ public class Catalog {
   }
 
   /** The names of the records of all running copies of {@code one} that use the kit. */
+  @Internal
   public SortedSet<String> copies(SchedulerFigures one) {
     return view.scan(Keys.SCHEDULERS.under())
         .filter(

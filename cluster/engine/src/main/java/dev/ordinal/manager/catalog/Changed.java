@@ -1,5 +1,6 @@
 package dev.ordinal.manager.catalog;
 
+import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.ServiceChange;
 import dev.ordinal.manager.model.Task;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.List;
  * @param services likewise, with their state before it
  * @param unplaced the tasks that wait for room, or have stopped without an instance
  */
+@Internal
 public record Changed(
     long order,
     List<Task> tasks,
@@ -24,20 +26,5 @@ public record Changed(
     instances = List.copyOf(instances);
     services = List.copyOf(services);
     unplaced = List.copyOf(unplaced);
-  }
-
-  /** Without tasks that have no instance. */
-  public Changed(
-      long order, List<Task> tasks, List<InstanceState> instances, List<ServiceChange> services) {
-    this(order, tasks, instances, services, List.of());
-  }
-
-  /** Without services. */
-  public Changed(long order, List<Task> tasks, List<InstanceState> instances) {
-    this(order, tasks, instances, List.of());
-  }
-
-  public boolean isEmpty() {
-    return tasks.isEmpty() && instances.isEmpty() && services.isEmpty() && unplaced.isEmpty();
   }
 }

@@ -18,6 +18,7 @@ import dev.ordinal.scheduler.chain.GpuTask;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Port;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -117,6 +118,11 @@ public final class Charges {
     }
     Need need = taken(seen, task);
     return new Resources(need.cpu(), need.memory(), 0);
+  }
+
+  /** Returns the sum of their sizes. */
+  public static Resources total(Catalog seen, Collection<Task> tasks) {
+    return tasks.stream().map(task -> size(seen, task)).reduce(Resources.NONE, Resources::plus);
   }
 
   /** Empty if its row is missing or unreadable. */

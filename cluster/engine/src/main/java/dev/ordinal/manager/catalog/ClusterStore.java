@@ -20,13 +20,9 @@ import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.SchedulerFigures;
-import dev.ordinal.manager.model.Task;
-import dev.ordinal.manager.placement.Amount;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -39,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterStore implements Clusters, AutoCloseable {
   /** The lock of the manager that posts events to webhooks. */
-  public static final Key DELIVERY = Keys.POSTER.key();
+  @Internal public static final Key DELIVERY = Keys.POSTER.key();
 
   /** The label that names the scheduler of a transaction. */
   public static final String SCHEDULER_LABEL = "scheduler";
@@ -107,6 +103,7 @@ public final class ClusterStore implements Clusters, AutoCloseable {
   }
 
   /** The same clusters, whose changes get a label in the journal. The original must stay open. */
+  @Internal
   public ClusterStore labelling(String name, String value) {
     return new ClusterStore(this, Map.of(name, value));
   }
@@ -165,6 +162,7 @@ public final class ClusterStore implements Clusters, AutoCloseable {
    * As {@link #current}, for a server that starts. It reads again after a timeout, because a busy
    * machine or store is no reason to exit.
    */
+  @Internal
   public Catalog currentAtStart() {
     return StartupChecks.firstRead(mirror, this::heard);
   }
@@ -207,26 +205,6 @@ public final class ClusterStore implements Clusters, AutoCloseable {
     return new CatalogRows(past, latest());
   }
 
-  /**
-   * For programs of release 0.3.0.
-   *
-   * @deprecated use {@link #at}
-   */
-  @Deprecated
-  public CatalogMove move(Catalog near, long order) {
-    return new CatalogMove(at(order), Touched.all(order));
-  }
-
-  /**
-   * For programs of release 0.3.0.
-   *
-   * @deprecated use {@link #at}
-   */
-  @Deprecated
-  public <T> CatalogHistory<T> history(TaskSummarizer<T> summarizer, long bytesMax) {
-    return new CatalogHistory<>(this, client, summarizer, bytesMax);
-  }
-
   /** Passes on each event of the mirror, once {@link #latest} includes it. It must not block. */
   @Internal
   public void listenToRows(Consumer<MirrorEvent> listener) {
@@ -234,6 +212,7 @@ public final class ClusterStore implements Clusters, AutoCloseable {
   }
 
   /** Whether the store still has all changes after {@code order}. */
+  @Internal
   public boolean hasAllAfter(long order) {
     RetainedRange retained = client.retention().status().range();
     return order >= retained.floor().value() && order <= current().order();
@@ -241,7 +220,7 @@ public final class ClusterStore implements Clusters, AutoCloseable {
 
   /**
    * The local copy, without asking the store. It includes all changes made through this object,
-   * except those of {@link #launchAll} and {@link #taskUpdates}.
+   * except those of the engine and of {@link #taskUpdates}.
    */
   @Override
   public Catalog latest() {
@@ -276,32 +255,12 @@ public final class ClusterStore implements Clusters, AutoCloseable {
    * Waits until the {@linkplain #watch watchers} have caught up with the local copy, and returns
    * its order ID. That also counts commits outside the clusters.
    */
+  @Internal
   public long awaitWatchers() {
     return heard(mirror.awaitOrder(OrderId.NONE)).order();
   }
 
-  /** For programs of release 0.2.0; others use {@link #watch}. */
-  public interface TaskListener {
-    void tasksChanged(String cluster, String instance);
-
-    /** Any task may have changed, as the copy was loaded anew. */
-    void anythingChanged();
-  }
-
-  /** Calls {@code listener} from now on. It must not block; {@link #latest} includes the change. */
-  public void listen(TaskListener listener) {
-    listeners.watchTasks(listener);
-  }
-
-  /**
-   * Calls {@code follower}, on its own thread, for each transaction after {@code order} that
-   * changed a task or instance.
-   */
-  public Subscription follow(long order, ChangeFollower follower) {
-    return follow(order, (TransitionFollower) follower);
-  }
-
-  /** The same for every transaction. */
+  /** Calls {@code follower}, on its own thread, for each transaction after {@code order}. */
   @Internal
   public Subscription follow(long order, TransitionFollower follower) {
     return client.subscribe(
@@ -314,6 +273,7 @@ public final class ClusterStore implements Clusters, AutoCloseable {
    * Deletes tasks, instances and services that ended before {@code moment}, and returns their
    * number.
    */
+  @Internal
   public int forget(Moment moment) {
     return forget(moment, _ -> _ -> false);
   }
@@ -369,6 +329,7 @@ public final class ClusterStore implements Clusters, AutoCloseable {
   }
 
   /** Stores the progress of many tasks in few transactions. */
+  @Internal
   public TaskUpdates taskUpdates() {
     return taskUpdates;
   }
@@ -380,53 +341,7 @@ public final class ClusterStore implements Clusters, AutoCloseable {
    * @return whether all were placed
    */
   public boolean launch(Catalog seen, List<Launch> launches, boolean together) {
-    return ENGINE.launch(this, seen, launches, together, null);
-  }
-
-  /**
-   * Places all these tasks if the premises still hold, or does nothing. It waits only for the
-   * commit, not for the local copy.
-   *
-   * @return the tasks as they are stored; empty: none was placed
-   */
-  public Optional<List<Versioned<Task>>> launchAll(Premises premises, List<Launch> launches) {
-    return ENGINE.launchAll(this, premises, launches);
-  }
-
-  /**
-   * Places all these tasks and writes the record {@code kept}, or does nothing. In the same
-   * transaction it gives back all room {@linkplain #hold held} for their group.
-   *
-   * @return false if the record has changed since {@code seen}, or an instance has no room
-   */
-  public boolean launch(Catalog seen, List<Launch> launches, RecordUpdate<?> kept) {
-    Task first = launches.getFirst().task();
-    return ENGINE.launch(
-        this,
-        seen,
-        launches,
-        true,
-        draft -> {
-          draft.giveBack(seen, first.clusterName(), first.group());
-          kept.writeTo(draft);
-        });
-  }
-
-  /**
-   * Holds exactly this room for tasks that cannot start yet, in place of what is held for them now.
-   * It is given back {@code time} after the first call.
-   *
-   * @param wanted by instance, including what is held already
-   * @return false if some room is taken, or the tasks' record has changed since {@code seen}
-   */
-  public boolean hold(
-      Catalog seen, ReservationOwner who, SortedMap<String, Amount> wanted, Duration time) {
-    return new CapacityHolds(this, client).hold(seen, who, wanted, time);
-  }
-
-  /** Gives back the room held for {@code group}, unless it has changed. */
-  public void giveBack(Catalog seen, String cluster, String group) {
-    new CapacityHolds(this, client).giveBack(seen, cluster, group);
+    return ENGINE.launch(this, seen, launches, together);
   }
 
   @Internal
@@ -481,6 +396,7 @@ public final class ClusterStore implements Clusters, AutoCloseable {
   }
 
   /** Creates the publisher of a scheduler's figures, and labels its transactions from now on. */
+  @Internal
   public Announcement announcement(String scheduler) {
     labels = Map.of(SCHEDULER_LABEL, scheduler);
     return new Announcement(client, scheduler);

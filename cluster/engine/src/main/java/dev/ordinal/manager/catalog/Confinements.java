@@ -2,7 +2,6 @@ package dev.ordinal.manager.catalog;
 
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.access.Ownership;
-import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.DefaultSize;
 import dev.ordinal.manager.model.EcsException;
@@ -17,7 +16,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Stores the default sizes of shares, and derives the {@link Confinement} of new work from them.
@@ -53,13 +51,12 @@ public final class Confinements {
   /**
    * Returns the confinement of new work that asks for this share; empty unless a team asks.
    *
-   * @throws EcsException if the share is another's, or a manager would ignore the confinement
+   * @throws EcsException if the share is another's
    */
   public static Optional<Confinement> of(Catalog seen, Ownership caller, String asked) {
     if (!caller.isOfTeam()) {
       return Optional.empty();
     }
-    Versions.require(seen, ClusterLevel.V0_6, "The work of a team");
     String share = caller.shareOf(asked);
     return Optional.of(
         new Confinement(share, defaults(seen, caller.cluster(), share), caller.usesHost()));
@@ -72,7 +69,7 @@ public final class Confinements {
         .orElse(tags);
   }
 
-  /** Whether a task that has no confinement belongs to work that has one. */
+  /** Whether a task that has no confinement belongs to a service that has one. */
   public static boolean isMissing(Catalog seen, Task task) {
     String group = task.group();
     if (SERVICE.matcher(group).matches()) {
@@ -80,8 +77,6 @@ public final class Confinements {
           ResourceName.ofService(task.clusterName(), group.substring(Service.GROUP.length()));
       return Confinement.in(seen.tags(service)).isPresent();
     }
-    return task.overrides().containerOverrides().stream()
-        .flatMap(each -> each.environment() == null ? Stream.empty() : each.environment().stream())
-        .anyMatch(each -> Confinement.VARIABLE.equals(each.name()));
+    return false;
   }
 }

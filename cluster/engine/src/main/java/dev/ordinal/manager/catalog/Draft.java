@@ -61,6 +61,7 @@ public final class Draft extends Catalog {
   }
 
   /** A cluster that is deleted loses its quotas, pauses, limits and features. */
+  @Internal
   public void put(Cluster cluster) {
     view.put(Keys.CLUSTERS.key(cluster.clusterName()), Documents.write(cluster));
     if (!cluster.isActive()) {
@@ -74,15 +75,18 @@ public final class Draft extends Catalog {
     }
   }
 
+  @Internal
   public void put(String cluster, ClusterSettings settings) {
     view.put(Keys.CLUSTER_SETTINGS.key(cluster), Documents.write(settings));
   }
 
+  @Internal
   public void put(CapacityProvider provider) {
     view.put(Keys.CAPACITY_PROVIDERS.key(provider.name()), Documents.write(provider));
   }
 
   /** Deletes a capacity provider and its tags. */
+  @Internal
   public void delete(CapacityProvider provider) {
     view.delete(Keys.CAPACITY_PROVIDERS.key(provider.name()));
     setTags(ResourceName.ofCapacityProvider(provider.name()), List.of());
@@ -91,6 +95,7 @@ public final class Draft extends Catalog {
   /**
    * Creates the counters of a cluster; at most {@code instancesMax} instances can be registered.
    */
+  @Internal
   public void createCounts(String cluster, long instancesMax) {
     for (ClusterCounter tally : ClusterCounter.values()) {
       long most = tally == ClusterCounter.INSTANCES ? instancesMax : Long.MAX_VALUE;
@@ -98,10 +103,12 @@ public final class Draft extends Catalog {
     }
   }
 
+  @Internal
   public void count(String cluster, ClusterCounter tally, long more) {
     view.add(Keys.count(cluster, tally), more);
   }
 
+  @Internal
   public void put(String cluster, String id, ContainerInstance instance) {
     view.put(Keys.INSTANCES.key(cluster, id), Documents.write(instance));
   }
@@ -110,6 +117,7 @@ public final class Draft extends Catalog {
    * Creates the counters of a new instance. All its resources are free, except the ports {@code
    * taken}.
    */
+  @Internal
   public void createRoom(String cluster, String id, ContainerInstance instance, List<Port> taken) {
     long cpu = instance.registered(Resource.CPU);
     long memory = instance.registered(Resource.MEMORY);
@@ -126,6 +134,7 @@ public final class Draft extends Catalog {
   }
 
   /** Changes the amounts of an instance; what its tasks use stays the same. */
+  @Internal
   public void resizeRoom(
       String cluster, String id, ContainerInstance before, ContainerInstance after) {
     resize(
@@ -144,6 +153,7 @@ public final class Draft extends Catalog {
   }
 
   /** Deletes the counters of an instance without tasks, so that none can be placed there. */
+  @Internal
   public void deleteRoom(String cluster, String id) {
     view.delete(Keys.freeCpu(cluster, id));
     view.delete(Keys.freeMemory(cluster, id));
@@ -151,6 +161,7 @@ public final class Draft extends Catalog {
     view.deleteRange(Keys.PLACED.under(cluster, id));
   }
 
+  @Internal
   public void put(String cluster, Service service) {
     view.put(Keys.SERVICES.key(cluster, service.serviceName()), Documents.write(service));
   }
@@ -159,10 +170,12 @@ public final class Draft extends Catalog {
     view.delete(Keys.SERVICES.key(cluster, name));
   }
 
+  @Internal
   public void put(String cluster, String service, Target target) {
     view.put(Keys.TARGETS.key(cluster, service, target.task()), Documents.write(target));
   }
 
+  @Internal
   public void delete(String cluster, String service, Target target) {
     view.delete(Keys.TARGETS.key(cluster, service, target.task()));
   }
@@ -197,50 +210,52 @@ public final class Draft extends Catalog {
     }
   }
 
+  @Internal
   public void protect(Task task, TaskProtection protection) {
     view.put(Keys.PROTECTED.key(task.clusterName(), task.id()), Documents.write(protection));
   }
 
+  @Internal
   public void unprotect(Task task) {
     view.delete(Keys.PROTECTED.key(task.clusterName(), task.id()));
   }
 
+  @Internal
   public void put(AccountSetting setting, AccountSetting.Values values) {
     view.put(Keys.SETTINGS.key(setting.wireName()), Documents.write(values));
   }
 
-  /** Deletes a revision and its tags. Tasks that have not stopped need their definition. */
-  public void delete(TaskDefinition definition) {
-    delete(JobDefinition.SHELF, JobDefinition.row(definition));
-    view.delete(Keys.definition(definition.family(), definition.revision()));
-    setTags(ResourceName.of(definition), List.of());
-  }
-
   /** Writes a new or deregistered revision. */
+  @Internal
   public void put(TaskDefinition definition) {
     view.put(
         Keys.definition(definition.family(), definition.revision()), Documents.write(definition));
   }
 
+  @Internal
   public void setLastRevision(String family, int revision) {
     view.put(Keys.FAMILIES.key(family), Value.of(Integer.toString(revision)));
   }
 
+  @Internal
   public void put(Webhook webhook) {
     view.put(Keys.WEBHOOKS.key(webhook.name()), Documents.write(webhook));
   }
 
   /** Sets the position of a webhook. */
+  @Internal
   public void put(String webhook, Webhook.Progress progress) {
     view.put(Keys.POSTED.key(webhook), Documents.write(progress));
   }
 
   /** Sets the position of a webhook if this manager still holds {@link ClusterStore#DELIVERY}. */
+  @Internal
   public void put(Lock turn, String webhook, Webhook.Progress progress) {
     view.require(turn.lease().guard());
     put(webhook, progress);
   }
 
+  @Internal
   public void deleteWebhook(String name) {
     view.delete(Keys.WEBHOOKS.key(name));
     view.delete(Keys.POSTED.key(name));
@@ -270,17 +285,6 @@ public final class Draft extends Catalog {
     return taken;
   }
 
-  /** Gives back the room that {@code holder} has in {@code seen}. Later writes can use it. */
-  @Internal
-  public void giveBack(Catalog seen, String cluster, String holder) {
-    CapacityHold.of(seen, cluster, holder)
-        .end()
-        .alternatives()
-        .getFirst()
-        .operations()
-        .forEach(view::operation);
-  }
-
   /** Stops a task for a scheduler, unless it is stopping or no longer known. */
   public void stop(Task task) {
     String reason = "%s (deployment %s)".formatted(Task.STOPPED_BY_SCHEDULER, task.startedBy());
@@ -300,6 +304,7 @@ public final class Draft extends Catalog {
    *
    * @param before as it was read
    */
+  @Internal
   public void update(Task before, Task.Progress after) {
     update(before, after, TaskTotals.UNKNOWN);
   }

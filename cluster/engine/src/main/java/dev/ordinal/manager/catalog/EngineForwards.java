@@ -3,14 +3,11 @@ package dev.ordinal.manager.catalog;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.Task;
 import java.util.List;
-import java.util.Optional;
 import java.util.ServiceLoader;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Some released methods of {@link ClusterStore} and {@link TaskUpdates} need the engine. They call
- * it through this service, which the same jar provides. So the catalog does not depend on it.
+ * Some methods of {@link ClusterStore} and {@link TaskUpdates} need the engine. They call it
+ * through this service, which the same jar provides. So the catalog does not depend on it.
  */
 @Internal
 public interface EngineForwards {
@@ -23,17 +20,8 @@ public interface EngineForwards {
                           + " of ordinal-cluster-engine when you repackage it")
                       .formatted(EngineForwards.class.getName())));
 
-  /** Commits launches, and returns whether all were placed. {@code before} writes other rows. */
-  boolean launch(
-      ClusterStore store,
-      Catalog seen,
-      List<Launch> launches,
-      boolean together,
-      @Nullable Consumer<Draft> before);
-
-  /** Implements {@link ClusterStore#launchAll}. */
-  Optional<List<Versioned<Task>>> launchAll(
-      ClusterStore store, Premises premises, List<Launch> launches);
+  /** Implements {@link ClusterStore#launch}. */
+  boolean launch(ClusterStore store, Catalog seen, List<Launch> launches, boolean together);
 
   /** Reserves the resources of a task that ends with this update, if another will replace it. */
   void reserveForReplacement(Catalog seen, Draft draft, Task before, Task.Progress after);

@@ -17,10 +17,9 @@ import org.jspecify.annotations.Nullable;
  * The rows of GPUs. A GPU has no row while it is unused, the ID of its task while one has it whole,
  * and a counter of its free thousandths once it is shared.
  *
- * <p>All three use one key. So whole and shared use exclude each other in the store, also for
- * schedulers of 0.3.0, which take a GPU only if it has no row. Shares only add to the counter, so
- * they do not conflict. After the last share the counter is idle, until a task takes the whole GPU
- * or the sweep deletes it.
+ * <p>All three use one key. So whole and shared use exclude each other in the store. Shares only
+ * add to the counter, so they do not conflict. After the last share the counter is idle, until a
+ * task takes the whole GPU or the sweep deletes it.
  */
 @Internal
 public final class Gpus {
@@ -44,7 +43,7 @@ public final class Gpus {
       keys.forEach(key -> view.add(key, need.milli()));
       return;
     }
-    // A program of 0.2.0 drops the IDs when it rewrites a task.
+    // A task that release 0.2.0 rewrote lacks the IDs.
     Stream<Row> rows =
         keys.isEmpty()
             ? view.scan(Keys.GPUS.under(task.clusterName(), task.instanceId()))

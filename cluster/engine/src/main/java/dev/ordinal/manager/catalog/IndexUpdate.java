@@ -100,9 +100,7 @@ final class IndexUpdate {
 
   private void other(@Nullable Keys kind, Name name, Key key) {
     others.add(key);
-    if (kind == Keys.HELD) {
-      freed.add(name);
-    } else if (kind == Keys.PROTECTED) {
+    if (kind == Keys.PROTECTED) {
       after
           .view()
           .get(Keys.TASKS.key(name.cluster(), name.name()))

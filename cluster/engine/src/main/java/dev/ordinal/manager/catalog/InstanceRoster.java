@@ -1,5 +1,6 @@
 package dev.ordinal.manager.catalog;
 
+import dev.ordinal.common.Internal;
 import dev.ordinal.scheduler.chain.Instance;
 import java.util.List;
 import java.util.SortedMap;
@@ -11,6 +12,7 @@ import java.util.TreeMap;
  * @param instances by ID, in the form that placement uses
  * @param unavailable those that are not active, or whose agent is not connected
  */
+@Internal
 public record InstanceRoster(
     SortedMap<String, Instance> instances, SortedMap<String, InstanceState> unavailable) {
   public static InstanceRoster of(List<InstanceState> states) {

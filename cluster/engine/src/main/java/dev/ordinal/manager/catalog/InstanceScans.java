@@ -35,6 +35,7 @@ public final class InstanceScans {
                         row.modifiedAt().value(),
                         false,
                         nothing,
+                        List.of(),
                         List.of()))
                 .stream());
   }

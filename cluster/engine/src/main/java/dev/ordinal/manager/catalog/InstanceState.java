@@ -1,12 +1,12 @@
 package dev.ordinal.manager.catalog;
 
 import com.google.common.collect.ImmutableSortedMap;
+import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Ec2Ids;
 import dev.ordinal.manager.model.Quarantine;
-import dev.ordinal.manager.model.Released;
 import dev.ordinal.manager.model.Resource;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.scheduler.chain.Free;
@@ -26,6 +26,7 @@ import java.util.TreeMap;
  * @param version the order ID of the last change of any of it
  * @param freeGpus the IDs of the GPUs that no task has
  */
+@Internal
 public record InstanceState(
     String cluster,
     String id,
@@ -38,19 +39,6 @@ public record InstanceState(
   public InstanceState {
     tasks = List.copyOf(tasks);
     freeGpus = List.copyOf(freeGpus);
-  }
-
-  /** Without GPUs. */
-  @Released
-  public InstanceState(
-      String cluster,
-      String id,
-      ContainerInstance instance,
-      long version,
-      boolean agentConnected,
-      Free free,
-      List<Placed> tasks) {
-    this(cluster, id, instance, version, agentConnected, free, tasks, List.of());
   }
 
   public InstanceState with(ContainerInstance other) {

@@ -53,8 +53,6 @@ public enum Keys {
   PLACED,
   /** The last task of a group started on an instance; guards starts that must be alone there. */
   ALONE,
-  /** Room on an instance, by holder. */
-  HELD,
   /** By the hash of their owner; see {@link ReservationRows}. */
   RESERVATIONS,
   /** The stamps of instances that have reservations. */

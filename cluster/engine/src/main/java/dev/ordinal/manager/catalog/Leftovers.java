@@ -1,6 +1,5 @@
 package dev.ordinal.manager.catalog;
 
-import com.google.common.collect.Streams;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Row;
@@ -43,7 +42,7 @@ record Leftovers(Catalog seen) {
                 rows(Keys.TAGS).filter(this::lacksResource))
             .flatMap(Function.identity())
             .map(Row::key);
-    return Streams.concat(keys, WaitRecords.orphans(seen), ArchiveAware.orphans(seen)).toList();
+    return Stream.concat(keys, WaitRecords.orphans(seen)).toList();
   }
 
   private static boolean countsNoRecords(Row row) {

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.catalog;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.ClusterLevel;
 import java.net.URI;
@@ -9,55 +10,25 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored form of a {@link ManagerAddress}, with the fields that its released record lacks.
- * Older programs read the flags, so they are still written.
+ * How other managers reach a running manager, and recognize its requests.
  *
- * @param knowsPlans whether it leaves jobs to their custom schedulers, and confines teams; 0.5.0
- *     does not
- * @param sharesUse whether it tells other managers what the tasks of its agents use
- * @param release null up to 0.6.0, where the flags tell it
+ * @param publicKey Ed25519, as X.509 in Base64; the private key never leaves the process
+ * @param release null if the manager is too old to say
  */
 @Internal
-public record ManagerRow(
-    String id,
-    String url,
-    String publicKey,
-    boolean knowsSharing,
-    boolean knowsWaiting,
-    boolean knowsPlans,
-    boolean sharesUse,
-    @Nullable String release) {
+public record ManagerRow(String id, String url, String publicKey, @Nullable String release) {
   public ManagerRow {
     Objects.requireNonNull(url, "url");
   }
 
-  static ManagerRow of(ManagerAddress own) {
-    return new ManagerRow(
-        own.id(),
-        own.url(),
-        own.publicKey(),
-        own.knowsSharing(),
-        own.knowsWaiting(),
-        true,
-        true,
-        ClusterLevel.OWN_RELEASE);
-  }
-
-  ManagerAddress address() {
-    return new ManagerAddress(id, url, publicKey, knowsSharing, knowsWaiting);
+  /** A manager of {@link ClusterLevel#V0_9} asks only those with this flag what their tasks use. */
+  @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+  public boolean sharesUse() {
+    return true;
   }
 
   public ManagerVersion version() {
-    return ManagerVersion.at(url, Objects.requireNonNullElseGet(release, this::releaseByFlags));
-  }
-
-  private String releaseByFlags() {
-    if (knowsPlans) {
-      return "0.6.0";
-    } else if (knowsWaiting) {
-      return "0.5.0";
-    }
-    return knowsSharing ? "0.4.0" : "0.3.0";
+    return ManagerVersion.at(url, Objects.requireNonNullElse(release, ManagerVersion.UNKNOWN));
   }
 
   public static Stream<ManagerRow> all(Catalog seen) {

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.catalog;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.google.common.base.Preconditions;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.ClusterLevel;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public record ManagerVersion(String address, @Nullable String server, String release) {
+  /** Stands for the release of a program that is too old to announce one. */
+  public static final String UNKNOWN = "0.0";
+
   private static final Pattern RELEASE = Pattern.compile("\\d{1,4}(\\.\\d{1,4})*(-.*)?");
 
   public ManagerVersion {
@@ -27,8 +31,22 @@ public record ManagerVersion(String address, @Nullable String server, String rel
     return new ManagerVersion(url.replaceAll("^\\w+://|/.*", ""), null, release);
   }
 
+  /** Returns its level. One that is not {@linkplain #isSupported supported} has the lowest. */
   public ClusterLevel level() {
-    return ClusterLevel.of(release);
+    return ClusterLevel.of(release).orElse(ClusterLevel.OLDEST);
+  }
+
+  /** Whether it can run beside this release. */
+  @JsonIgnore
+  public boolean isSupported() {
+    return ClusterLevel.of(release).isPresent();
+  }
+
+  /** Tells the operator of a manager that is not supported how to upgrade. */
+  public String upgradePath() {
+    return ("The manager at %s is older than %s, and cannot run beside %s. Upgrade all servers and"
+            + " managers to %2$s first, or stop them all before you start %3$s.")
+        .formatted(address, ClusterLevel.OLDEST.number(), ClusterLevel.OWN_RELEASE);
   }
 
   /** Names the machine and its release, and says what to do. */

@@ -1,9 +1,7 @@
 package dev.ordinal.manager.catalog;
 
-import dev.ordinal.client.Change;
 import dev.ordinal.client.Mirror;
 import dev.ordinal.client.MirrorEvent;
-import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
@@ -32,17 +30,6 @@ final class MirrorListeners implements AutoCloseable {
             event instanceof MirrorEvent.Loaded
                 ? Touched.all(event.view().order().value())
                 : index.touched()));
-  }
-
-  void watchTasks(ClusterStore.TaskListener listener) {
-    add(event -> {
-      switch (event) {
-        case MirrorEvent.Loaded _ -> listener.anythingChanged();
-        case MirrorEvent.Changed(_, _, List<Change> changes) ->
-            Keys.instancesOf(changes.stream().map(Change::key).filter(Keys.PLACED::has))
-                .forEach(each -> listener.tasksChanged(each.cluster(), each.instance()));
-      }
-    });
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.catalog;
 
+import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.share.Charge;
@@ -12,16 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @param size null if the task has no GPU, or an older version has written the row
  * @param charge null if no usage counter includes the task
  */
+@Internal
 public record Placed(
     String group,
     TaskStatus lastStatus,
     TaskStatus desiredStatus,
     @Nullable GpuTask size,
     @Nullable Charge charge) {
-  /** Without GPUs. */
-  public Placed(String group, TaskStatus lastStatus, TaskStatus desiredStatus) {
-    this(group, lastStatus, desiredStatus, null, null);
-  }
 
   static Placed of(Task task, @Nullable GpuTask size, @Nullable Charge charge) {
     Task.Progress progress = task.progress();

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
  * A state that may be outdated, and what a launch has read of it. The store refuses the launch if
  * any of that has changed, so the caller need not ask for the current state first.
  */
+@Internal
 public final class Premises extends Catalog {
   private final Catalog seen;
   private final GroupView reads;
@@ -30,7 +31,6 @@ public final class Premises extends Catalog {
   }
 
   /** Reads the same rows in {@code later}, and returns whether they are unchanged. */
-  @Internal
   public boolean holdIn(Catalog later) {
     Group read = group();
     ReadView before = seen.view();
@@ -49,7 +49,6 @@ public final class Premises extends Catalog {
     return true;
   }
 
-  @Internal
   public Group group() {
     return reads.group();
   }

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
  * Publishes which agents are connected to this manager. The records are attached to leases, so they
  * disappear if this process ends.
  */
+@Internal
 public final class Presence implements AutoCloseable {
   /** A lease holds 4,096 keys; this is enough for more agents than a manager has memory for. */
   private static final int LEASES = 16;
@@ -34,15 +35,14 @@ public final class Presence implements AutoCloseable {
   }
 
   /** Whether the lease for this agent's record is certain to be alive. */
-  @Internal
   public boolean isHeld(String cluster, String instance) {
     return lease(Keys.AGENTS.key(cluster, instance)).isHeld();
   }
 
   /** Tells other managers how to reach this one. */
-  public void publish(ManagerAddress manager) {
+  public void publish(ManagerRow manager) {
     Key key = Keys.MANAGERS.key(manager.id());
-    lease(key).enter(key, Documents.write(ManagerRow.of(manager)));
+    lease(key).enter(key, Documents.write(manager));
   }
 
   private LeasedRecords lease(Key key) {

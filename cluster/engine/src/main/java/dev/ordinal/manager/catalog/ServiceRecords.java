@@ -24,6 +24,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Reads and writes the two records of a service together. */
+@Internal
 public final class ServiceRecords {
   private static final Shelf<ServiceDetails> DETAILS =
       new Shelf<>("service-details", ServiceDetails.class);
@@ -49,7 +50,6 @@ public final class ServiceRecords {
   }
 
   /** The IDs of the instances whose tasks no longer count for the service. */
-  @Internal
   public static Set<String> lostInstances(Catalog catalog, Service service) {
     return details(catalog, service).stream()
         .flatMap(each -> each.lostInstances().stream())
@@ -114,7 +114,6 @@ public final class ServiceRecords {
   }
 
   /** Sets the generation, if the service has details. It must grow. */
-  @Internal
   public static void putGeneration(Draft draft, Service service, long generation) {
     details(draft, service)
         .map(each -> each.withGeneration(generation))
@@ -142,30 +141,25 @@ public final class ServiceRecords {
   }
 
   /** The precedence and share of the service's new tasks. */
-  @Internal
   public static Entitlement entitlement(Catalog seen, Service service) {
     return Entitlement.of(service).with(tags(seen, service));
   }
 
-  @Internal
   public static List<Tag> tags(Catalog seen, Service service) {
     return seen.tags(ResourceName.ofService(service.clusterName(), service.serviceName()));
   }
 
   /** Returns a definition as the service runs it, with its {@link Confinement}. */
-  @Internal
   public static Optional<TaskDefinition> definition(Catalog seen, Service service, String arn) {
     return seen.definition(arn).map(found -> Confinement.apply(tags(seen, service), found));
   }
 
   /** Returns the demand of the service with all its deployments. */
-  @Internal
   public static ServiceDemand demand(Catalog seen, Service service) {
     return ServiceDemand.ofAll(service, arn -> definition(seen, service, arn));
   }
 
   /** Throws {@link EcsException} unless the caller may change the service. */
-  @Internal
   public static void requireOwner(Rights rights, Catalog seen, Service service) {
     Ownership caller = rights.in(service.clusterName());
     caller.requireWork();
@@ -178,7 +172,6 @@ public final class ServiceRecords {
   /**
    * Returns the service's share. Unlike {@link #entitlement}, it accepts tags that are not valid.
    */
-  @Internal
   public static String share(Catalog seen, Service service) {
     List<Tag> tags = tags(seen, service);
     return Confinement.in(tags)

@@ -4,7 +4,6 @@ import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.common.Internal;
-import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.share.SharingPolicy;
 import dev.ordinal.manager.waiting.WaitReason;
@@ -29,11 +28,6 @@ public final class Sharing {
   /** The clusters whose policy a transaction changed. */
   public static List<String> changedIn(Touched change) {
     return change.others().stream().filter(POLICIES::contains).map(Keys::last).toList();
-  }
-
-  /** Whether every manager knows precedence, reservations and quotas. */
-  public static boolean isSupported(Catalog seen) {
-    return Versions.allow(seen, ClusterLevel.V0_4);
   }
 
   /**

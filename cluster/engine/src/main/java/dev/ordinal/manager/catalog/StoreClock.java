@@ -74,7 +74,7 @@ public final class StoreClock implements InstantSource {
           .filter(lag -> lag.compareTo(TOLERANCE) > 0)
           .orElse(Duration.ZERO);
     } catch (OrdinalException _) {
-      // A store of release 0.2.0 has no times. The command's own calls report any other failure.
+      // The command's own calls report the failure.
       return Duration.ZERO;
     }
   }

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** Turns failures of the store into errors of the API. */
+@Internal
 public final class StoreErrors {
   /** A full share of an identity has no kind of its own, only these names in its reason. */
   private static final Pattern NO_LEASE =
@@ -22,13 +23,11 @@ public final class StoreErrors {
   private StoreErrors() {}
 
   /** Returns whether a change has failed because it adds data to a full store. */
-  @Internal
   public static boolean isFull(EcsException failure) {
     return String.valueOf(failure.getMessage()).startsWith(FULL);
   }
 
   /** Whether the store, or this identity's share of it, has no lease left. */
-  @Internal
   public static boolean lacksLease(Outcome outcome) {
     return outcome instanceof Outcome.Refused refused
         ? refused.refusals().stream().anyMatch(each -> each.kind() == Refusal.Kind.LEASE_FULL)
@@ -36,7 +35,6 @@ public final class StoreErrors {
   }
 
   /** The same for the error of a change. */
-  @Internal
   public static boolean lacksLease(EcsException failure) {
     return failure.isOfTheService()
         && NO_LEASE.matcher(String.valueOf(failure.getMessage())).find();

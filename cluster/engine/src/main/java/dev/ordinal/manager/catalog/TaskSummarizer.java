@@ -17,6 +17,7 @@ import org.slf4j.LoggerFactory;
  * Reduces stored tasks to what a program keeps of each. It skips rows that are not tasks, so that
  * such a row hides no other.
  */
+@Internal
 public final class TaskSummarizer<T> {
   private static final Logger LOG = LoggerFactory.getLogger(TaskSummarizer.class);
 
@@ -41,7 +42,6 @@ public final class TaskSummarizer<T> {
   }
 
   /** The summaries of the tasks of {@code past} that {@code present} has changed or deleted. */
-  @Internal
   public List<T> replaced(Catalog past, Catalog present, String cluster) {
     return past.view()
         .scan(Keys.TASKS.under(cluster))
@@ -56,7 +56,6 @@ public final class TaskSummarizer<T> {
   }
 
   /** The summary of a task's row, parsed by {@code catalog}. */
-  @Internal
   public Optional<T> of(Row row, Catalog catalog) {
     try {
       Task task = catalog.documents().read(row, Task.class);

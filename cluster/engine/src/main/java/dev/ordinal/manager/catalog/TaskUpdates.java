@@ -8,7 +8,6 @@ import dev.ordinal.client.Refusal;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.catalog.Touched.Name;
-import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.usage.TaskTotals;
 import java.util.ArrayDeque;
@@ -37,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * in their order, and each has its own order ID and event. The queue is bounded by the callers, who
  * all wait.
  */
+@Internal
 public final class TaskUpdates {
   private static final int UPDATES_MAX = 256;
   private static final int OPERATIONS_MAX = Transaction.OPERATIONS_MAX / 2;
@@ -59,7 +59,6 @@ public final class TaskUpdates {
   }
 
   /** A change computes the progress of a task. If that ends it, {@code used} is stored too. */
-  @Internal
   public record Change(BiFunction<Task, Catalog, Task.Progress> next, TaskTotals used) {}
 
   private static final class Update {
@@ -85,18 +84,6 @@ public final class TaskUpdates {
     }
   }
 
-  /**
-   * Changes the progress of a task, if it exists, and returns once that is committed. {@link
-   * ClusterStore#latest} may not include it yet.
-   *
-   * @param next computes the progress; it may be called again with a later state
-   * @throws EcsException if the store does not accept the change
-   */
-  public void apply(String cluster, String task, BiFunction<Task, Catalog, Task.Progress> next) {
-    applyChange(cluster, task, new Change(next, TaskTotals.UNKNOWN));
-  }
-
-  @Internal
   public void applyChange(String cluster, String task, Change change) {
     try {
       client.host().join(Objects.requireNonNull(applyAll(cluster, Map.of(task, change)).get(task)));
@@ -106,7 +93,6 @@ public final class TaskUpdates {
   }
 
   /** The same for many tasks, by ID, which share commits. The caller must wait for all futures. */
-  @Internal
   public Map<String, CompletableFuture<Void>> applyAll(
       String cluster, Map<String, Change> changes) {
     Map<String, CompletableFuture<Void>> done = new LinkedHashMap<>();

@@ -18,12 +18,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reads and writes the tasks that have no instance. They have shelves of their own, because
- * released programs expect an instance in each row of the task table.
+ * Reads and writes the tasks that have no instance. They have shelves of their own, because each
+ * row of the task table has an instance.
  *
  * <p>A waiting task leaves its shelf in one transaction, for the task table or for the shelf of
- * stopped tasks. A manager of 0.4.0 does not look here, and may start the same ID for a repeated
- * request. The task table counts then.
+ * stopped tasks. If both tables have an ID, the task table counts.
  */
 @Internal
 public final class UnplacedRows {

@@ -7,6 +7,7 @@ import dev.ordinal.manager.model.EcsException;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,18 +27,22 @@ public final class Versions {
   private Versions() {}
 
   public static ClusterLevel level(Catalog seen) {
-    ClusterLevel running = levelOfRunning(seen);
-    return seen.all(SHELF).stream()
-        .map(each -> seen.documents().derived(each, ClusterLevel.class, each::level))
-        .reduce(running, Comparators::min);
+    Documents documents = seen.documents();
+    return Stream.concat(
+            seen.all(SHELF).stream()
+                .map(each -> documents.derived(each, ClusterLevel.class, each::level)),
+            ManagerRow.all(seen)
+                .map(each ->
+                    documents.derived(each, ClusterLevel.class, () -> each.version().level())))
+        .reduce(ClusterLevel.OWN, Comparators::min);
   }
 
-  /** Leaves out the managers that are down or idle. */
-  public static ClusterLevel levelOfRunning(Catalog seen) {
+  /** Finds a running manager that is too old to run beside this release. */
+  public static Optional<ManagerVersion> unsupported(Catalog seen) {
     return ManagerRow.all(seen)
-        .map(each ->
-            seen.documents().derived(each, ClusterLevel.class, () -> each.version().level()))
-        .reduce(ClusterLevel.OWN, Comparators::min);
+        .map(ManagerRow::version)
+        .filter(each -> !each.isSupported())
+        .findFirst();
   }
 
   public static boolean allow(Catalog seen, ClusterLevel needed) {
@@ -68,7 +73,7 @@ public final class Versions {
                 each.address(),
                 each,
                 (known, other) ->
-                    other.level().includes(known.level())
+                    other.isSupported() && other.level().includes(known.level())
                         ? known
                         : new ManagerVersion(known.address(), known.server(), other.release())));
     return List.copyOf(all.values());

@@ -49,7 +49,7 @@ public final class VolumeRows {
   }
 
   /** Records a use if it is new. A full store records nothing, so that tasks still start. */
-  public static void note(ClusterStore store, String cluster, VolumeUse use) {
+  public static void note(Clusters store, String cluster, VolumeUse use) {
     for (String name : use.volumes()) {
       Catalog seen = store.latest();
       SharedVolume known = of(seen, cluster, name);
@@ -58,8 +58,11 @@ public final class VolumeRows {
         continue;
       }
       try {
-        store.update(
-            draft -> draft.put(SHELF.in(cluster), name, of(draft, cluster, name).usedBy(use)));
+        boolean _ =
+            store.change(draft -> {
+              draft.put(SHELF.in(cluster), name, of(draft, cluster, name).usedBy(use));
+              return true;
+            });
       } catch (EcsException failure) {
         if (!StoreErrors.isFull(failure)) {
           throw failure;

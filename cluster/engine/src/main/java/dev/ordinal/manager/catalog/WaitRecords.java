@@ -3,6 +3,7 @@ package dev.ordinal.manager.catalog;
 import com.google.common.collect.Maps;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Row;
+import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.waiting.WaitReason;
@@ -21,8 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes why items wait. Each reason has its own row, so it conflicts with no launch, and
- * older programs do not drop it when they rewrite the item.
+ * with no change of the item.
  */
+@Internal
 public final class WaitRecords {
   /** The limit of recorded items of one owner. */
   public static final int SET_MAX = 100;

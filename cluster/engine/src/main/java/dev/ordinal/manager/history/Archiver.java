@@ -1,7 +1,6 @@
 package dev.ordinal.manager.history;
 
 import dev.ordinal.manager.catalog.Archive;
-import dev.ordinal.manager.catalog.ArchiveAware;
 import dev.ordinal.manager.catalog.ArchiveKeys;
 import dev.ordinal.manager.catalog.ArchiveTrimmer;
 import dev.ordinal.manager.catalog.Bundle;
@@ -12,8 +11,6 @@ import dev.ordinal.manager.catalog.EndedTask;
 import dev.ordinal.manager.catalog.OutcomeRetention;
 import dev.ordinal.manager.catalog.StoreClock;
 import dev.ordinal.manager.catalog.TaskRemoval;
-import dev.ordinal.manager.catalog.Versions;
-import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.Moment;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -42,14 +39,14 @@ public final class Archiver {
     if (Archive.size(seen, ArchiveKeys.BYTES) > 0) {
       trim(now, ArchiveLimit.of(seen).effectiveBytes(store.client()));
     }
-    RecentEnds recent = new RecentEnds(ArchiveAware.groups(seen), now);
+    RecentEnds recent = new RecentEnds(now);
     List<EndedTask> old =
         seen.clusters().stream()
             .flatMap(cluster -> EndedTask.in(seen, cluster.clusterName()))
             .flatMap(task -> recent.offer(task).stream())
             .filter(new UnrecordedEnds(seen).negate())
             .toList();
-    if (old.size() >= TASKS_MIN && isSupported(seen)) {
+    if (old.size() >= TASKS_MIN) {
       new TaskRemoval(DirectStore.beside(store)).archive(old);
     }
   }
@@ -64,10 +61,5 @@ public final class Archiver {
       }
     }
     EarlyDeletion.shrink(store, bytesMax);
-  }
-
-  /** Returns whether every manager reads the archive. */
-  public static boolean isSupported(Catalog seen) {
-    return Versions.allow(seen, ClusterLevel.V0_5);
   }
 }

@@ -23,10 +23,10 @@ class ChangeReaderTest {
               throw new IllegalStateException("the store is away");
             },
             new Documents(),
-            new ChangeFollower() {
+            new TransitionFollower() {
               @Override
-              public void changed(Changed changed) {
-                told.add("changed at " + changed.order());
+              public void committed(Transition transition) {
+                told.add("committed " + transition.changed().order());
               }
 
               @Override
@@ -43,7 +43,7 @@ class ChangeReaderTest {
     reader.accept(record(2, "ecs/instances/default/one"));
     reader.accept(record(3, "ecs/clusters/default"));
     reader.onProgress(OrderId.of(4));
-    assertThat(told).containsExactly("nothing through 1", "the end");
+    assertThat(told).containsExactly("committed 1", "the end");
   }
 
   private static JournalRecord record(long order, String key) {

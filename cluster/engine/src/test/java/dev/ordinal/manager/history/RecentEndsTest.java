@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.client.StoreSpace;
 import dev.ordinal.manager.catalog.EndedTask;
-import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.model.Moment;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,8 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RecentEndsTest {
   private static final long NOW = 100_000_000;
 
-  private final RecentEnds recent =
-      new RecentEnds(Set.of(new Touched.Name("c", "scheduler:new")), new Moment(NOW));
+  private final RecentEnds recent = new RecentEnds(new Moment(NOW));
 
   @ParameterizedTest
   @CsvSource({
@@ -27,9 +24,8 @@ class RecentEndsTest {
     "service:a, 3600, 0",
     "service:a, 7200, 200",
     "daemon:a, 7200, 0",
-    "scheduler:new, 60, 200",
-    "of-a-reconciler, 60, 0",
-    "scheduler:old, 60, 0"
+    "scheduler:a, 60, 200",
+    "of-a-reconciler, 60, 0"
   })
   void aTaskStaysWhileItsOwnerMayNeedIt(String group, long ageSeconds, int leaving) {
     assertThat(offer(group, ageSeconds)).hasSize(leaving);

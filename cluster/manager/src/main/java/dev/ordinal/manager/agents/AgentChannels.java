@@ -2,7 +2,7 @@ package dev.ordinal.manager.agents;
 
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.catalog.ManagerAddress;
+import dev.ordinal.manager.catalog.ManagerRow;
 import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.channel.ChannelRequest;
 import dev.ordinal.manager.channel.LiveUse;
@@ -82,7 +82,7 @@ public final class AgentChannels {
 
   private MessageChannel route(AgentSession.Name name, ChannelRequest request)
       throws ChannelException, InterruptedException {
-    Optional<ManagerAddress> other = otherManager(name);
+    Optional<ManagerRow> other = otherManager(name);
     if (other.isEmpty()) {
       return sessions.openChannel(name, request);
     }
@@ -98,18 +98,14 @@ public final class AgentChannels {
   }
 
   /** Empty: the agent is connected to this manager, or to none. */
-  private Optional<ManagerAddress> otherManager(AgentSession.Name name) throws ChannelException {
+  private Optional<ManagerRow> otherManager(AgentSession.Name name) throws ChannelException {
     Catalog catalog = store.latest();
     Optional<String> connection = catalog.connection(name.cluster(), name.instance());
     Optional<String> manager = connection.flatMap(PeerManagers::managerOf);
     if (connection.isEmpty() || manager.filter(peers::isThis).isPresent()) {
       return Optional.empty();
-    } else if (manager.isEmpty()) {
-      throw new ChannelException(
-          "The agent of instance %s is connected to a manager of version 0.2.0 or older."
-              .formatted(name.instance()));
     }
-    Optional<ManagerAddress> address = catalog.manager(manager.get());
+    Optional<ManagerRow> address = manager.flatMap(catalog::manager);
     if (address.isEmpty()) {
       throw AgentSessions.away(name);
     }
@@ -117,7 +113,7 @@ public final class AgentChannels {
   }
 
   /** Asks another manager for the recent samples of its agents. */
-  public Map<String, TaskUsage> useAt(ManagerAddress peer, LiveUse.Scope scope)
+  public Map<String, TaskUsage> useAt(ManagerRow peer, LiveUse.Scope scope)
       throws IOException, InterruptedException {
     try (MessageChannel channel =
         peers.open(peer, ChannelRequest.of(TaskUsage.KIND, scope).toBytes())) {

@@ -12,7 +12,7 @@ public final class AgentPings {
   /** An agent answers a ping without its disk or its engine. */
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-  /** No agent serves this kind, so that of any release refuses it at once. */
+  /** No agent serves this kind, so it refuses the channel at once. */
   private static final String KIND = "ping";
 
   private final AgentChannels agents;

@@ -128,8 +128,7 @@ public final class AgentSessions {
     Optional<ChannelMultiplexer> channels = session.link().channels();
     if (channels.isEmpty()) {
       throw new ChannelException(
-          ("The agent of instance %s serves no logs and no shell: it is of version 0.2.0 or older,"
-                  + " or it is Amazon's. Upgrade it, or look on its machine.")
+          "The agent of instance %s serves no logs and no shell. Run Ordinal's agent there."
               .formatted(name.instance()));
     }
     return channels.get().open(request.toBytes());

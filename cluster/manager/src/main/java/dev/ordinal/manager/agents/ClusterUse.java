@@ -3,7 +3,6 @@ package dev.ordinal.manager.agents;
 import dev.ordinal.common.Host;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.catalog.ManagerAddress;
 import dev.ordinal.manager.catalog.ManagerRow;
 import dev.ordinal.manager.channel.LiveUse;
 import dev.ordinal.manager.channel.TaskUsage;
@@ -33,7 +32,7 @@ public final class ClusterUse implements LiveUse {
 
   /** Asks another manager for the samples of its own agents. */
   public interface Peers {
-    Map<String, TaskUsage> ask(ManagerAddress peer, Scope scope)
+    Map<String, TaskUsage> ask(ManagerRow peer, Scope scope)
         throws IOException, InterruptedException;
   }
 
@@ -53,14 +52,13 @@ public final class ClusterUse implements LiveUse {
     Catalog seen = store.latest();
     Map<String, TaskUsage> all = new HashMap<>();
     ManagerRow.all(seen)
-        .filter(row -> row.sharesUse() && !agents.peers().isThis(row.id()))
-        .flatMap(row -> seen.manager(row.id()).stream())
+        .filter(row -> !agents.peers().isThis(row.id()))
         .forEach(peer -> all.putAll(known(peer, scope)));
     all.putAll(agents.sessions().use(scope));
     return all;
   }
 
-  private synchronized Map<String, TaskUsage> known(ManagerAddress peer, Scope scope) {
+  private synchronized Map<String, TaskUsage> known(ManagerRow peer, Scope scope) {
     long now = host.nanoTime();
     answers.values().removeIf(each -> now - each.askedNanos > TaskUsage.Samples.AGE_MAX.toNanos());
     Source source = new Source(peer.id(), scope);
@@ -71,7 +69,7 @@ public final class ClusterUse implements LiveUse {
     return last == null ? Map.of() : last.tasks;
   }
 
-  private void fetch(ManagerAddress peer, Source source) {
+  private void fetch(ManagerRow peer, Source source) {
     try {
       Answer answer = new Answer(host.nanoTime(), peers.ask(peer, source.scope));
       synchronized (this) {

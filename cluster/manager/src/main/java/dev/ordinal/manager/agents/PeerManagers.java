@@ -5,11 +5,12 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.ordinal.client.tls.HttpTls;
 import dev.ordinal.common.Mutex;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.catalog.ManagerAddress;
+import dev.ordinal.manager.catalog.ManagerRow;
 import dev.ordinal.manager.catalog.Presence;
 import dev.ordinal.manager.channel.ChannelRequest;
 import dev.ordinal.manager.channel.ChannelSocket;
 import dev.ordinal.manager.channel.MessageChannel;
+import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.EcsException;
 import java.io.IOException;
 import java.net.URI;
@@ -91,7 +92,7 @@ public final class PeerManagers implements AutoCloseable {
     return id + "/" + store.host().randomUuid();
   }
 
-  /** The ID of the manager in the name of a connection; empty: one of version 0.2.0 or older. */
+  /** The ID of the manager in the name of a connection; empty: the name has none. */
   static Optional<String> managerOf(String connection) {
     int slash = connection.indexOf('/');
     return slash < 0 ? Optional.empty() : Optional.of(connection.substring(0, slash));
@@ -135,12 +136,11 @@ public final class PeerManagers implements AutoCloseable {
 
   private void write(KeyPair own) {
     String key = Base64.getEncoder().encodeToString(own.getPublic().getEncoded());
-    presence.publish(new ManagerAddress(id, url.join().toString(), key, true, true));
+    presence.publish(new ManagerRow(id, url.join().toString(), key, ClusterLevel.OWN_RELEASE));
   }
 
   /** Opens a channel to another manager. */
-  MessageChannel open(ManagerAddress peer, byte[] request)
-      throws IOException, InterruptedException {
+  MessageChannel open(ManagerRow peer, byte[] request) throws IOException, InterruptedException {
     String digest = ChannelRequest.digest(request);
     URI uri = URI.create(peer.url()).resolve(PATH + "?" + ChannelSocket.DIGEST + "=" + digest);
     WebSocket.Builder socket = http().newWebSocketBuilder();
@@ -187,7 +187,7 @@ public final class PeerManagers implements AutoCloseable {
         EcsException.Kind.ACCESS_DENIED, "The manager at %s refuses a relay: %s.", url.join(), why);
   }
 
-  private static boolean verifies(ManagerAddress sender, byte[] signed, String signature) {
+  private static boolean verifies(ManagerRow sender, byte[] signed, String signature) {
     try {
       X509EncodedKeySpec key =
           new X509EncodedKeySpec(Base64.getDecoder().decode(sender.publicKey()));

@@ -25,7 +25,6 @@ import dev.ordinal.manager.network.Provisions;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import dev.ordinal.manager.secrets.SecretReader;
 import dev.ordinal.manager.secrets.UnusableSecretException;
-import dev.ordinal.workload.JobConfinement;
 import dev.ordinal.workload.Workloads;
 import java.util.HashMap;
 import java.util.List;
@@ -42,10 +41,9 @@ record TaskMessages(
   private static final Logger LOG = LoggerFactory.getLogger(TaskMessages.class);
 
   private static final String NO_GPUS =
-      "the task needs GPUs and was placed without any; upgrade the scheduler that started it";
+      "the task needs GPUs and was placed without any; correct the scheduler that started it";
   private static final String NO_LIMITS =
-      "the task was placed without the limits of its team: before it had them,"
-          + " or by a scheduler older than 0.6.0";
+      "the task was placed without the limits of its team, before its service had them";
 
   /**
    * The message for {@code task}. A task that lacks a secret to start, its definition, or a part of
@@ -68,7 +66,7 @@ record TaskMessages(
     }
     Confinement confinement = Confinement.in(tags).orElse(null);
     boolean isToStart = !task.isRunning() && !task.progress().isToStop();
-    if (confinement == null && isToStart && isOfTeam(task)) {
+    if (confinement == null && isToStart && Confinements.isMissing(catalog, task)) {
       fail(task, NO_LIMITS, now -> !now.isRunning());
       return Optional.empty();
     }
@@ -108,10 +106,6 @@ record TaskMessages(
       withheld.failure().ifPresent(why -> fail(task, why, now -> !now.isRunning()));
       return Optional.empty();
     }
-  }
-
-  private boolean isOfTeam(Task task) {
-    return Confinements.isMissing(catalog, task) || JobConfinement.cover(catalog, task);
   }
 
   private Optional<PayloadMessage.OfTask> toRun(Task task, TaskDefinition definition)

@@ -9,9 +9,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.CloudMapRows;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.FeatureRows;
-import dev.ordinal.manager.catalog.Versions;
 import dev.ordinal.manager.model.Cluster;
-import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.Kept;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Tags;
@@ -198,7 +196,6 @@ record CloudMapCalls(ApiContext site, Rights rights) {
   /** Returns the new item, or the one that an earlier copy of the request has made. */
   private static CloudMap.Item create(
       Draft draft, CloudMapKind kind, CloudMap.Item asked, Optional<String> team) {
-    team.ifPresent(_ -> Versions.require(draft, ClusterLevel.V0_7, "A team's name in Cloud Map"));
     CloudMap.Item item = team.map(asked::createdBy).orElse(asked);
     List<CloudMap.Item> all = kind.all(draft).toList();
     for (CloudMap.Item other : all) {
@@ -310,7 +307,6 @@ record CloudMapCalls(ApiContext site, Rights rights) {
         site.change(draft -> {
           CloudMap.Item item =
               owned(draft, CloudMapKind.SERVICE.require(draft, asked.text("ServiceId")));
-          Versions.require(draft, ClusterLevel.V0_7, "DeregisterInstance");
           draft.put(
               CloudMapRows.SHELF,
               item.id(),

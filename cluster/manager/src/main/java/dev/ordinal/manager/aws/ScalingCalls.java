@@ -10,8 +10,6 @@ import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.ScalingRows;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.Touched;
-import dev.ordinal.manager.catalog.Versions;
-import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.scaling.ScalableTarget;
 import dev.ordinal.manager.scaling.ScalingPolicy;
@@ -94,8 +92,6 @@ record ScalingCalls(ApiContext site) {
       if (service.isDaemon()) {
         throw ScalingRequest.invalid(
             "The service %s has the strategy DAEMON. Only REPLICA scales.", service.serviceName());
-      } else if (ScalingRows.of(draft, service).isEmpty()) {
-        Versions.require(draft, ClusterLevel.V0_6, "Scaling");
       }
       ScalableTarget target =
           ScalingRows.of(draft, service)

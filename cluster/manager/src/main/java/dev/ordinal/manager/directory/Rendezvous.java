@@ -56,7 +56,7 @@ public record Rendezvous(ClusterStore store, Task task) {
     try {
       return main.isPresent() ? variables(main.get(), own) : new TreeMap<>();
     } catch (Withheld withheld) {
-      // The submissions of earlier releases need no port, so a lack of ports must not fail them.
+      // Not every submission needs a port, so a lack of ports must not fail them.
       if (task.isRunning()
           || (withheld.failure().isPresent() && task.group().startsWith(Entitlement.KIT_GROUP))) {
         return new TreeMap<>();

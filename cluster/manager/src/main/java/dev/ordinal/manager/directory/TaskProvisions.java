@@ -42,8 +42,7 @@ public record TaskProvisions(ClusterStore store, Task task, TaskDefinition defin
     if (!instance.has(Capabilities.DIRECTORY)) {
       if (!fileSystems.isEmpty() && !task.isRunning() && instance.has(Capabilities.TASK_NETWORK)) {
         throw Withheld.because(
-            "the file system %s needs an agent of 0.6.0 or later with --docker"
-                .formatted(fileSystems.firstKey()));
+            "the file system %s needs an agent with --docker".formatted(fileSystems.firstKey()));
       }
       return Provisions.NONE;
     }
@@ -73,7 +72,7 @@ public record TaskProvisions(ClusterStore store, Task task, TaskDefinition defin
         digests);
   }
 
-  /** A scheduler may be of an older release, or may have decided before the cluster changed. */
+  /** A scheduler may be faulty, or may have decided before the cluster changed. */
   private void refuseMisplaced(Catalog seen, ContainerInstance instance) throws Withheld {
     ImageNeed image = ImageRules.of(definition);
     if (!image.isMetBy(Capabilities.runsContainers(instance), instance::has)) {

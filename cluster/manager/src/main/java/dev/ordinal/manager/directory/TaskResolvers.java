@@ -6,9 +6,7 @@ import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.PoolRow;
 import dev.ordinal.manager.catalog.TaskIndex;
-import dev.ordinal.manager.catalog.Versions;
 import dev.ordinal.manager.model.Capabilities;
-import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.ResourceName;
@@ -35,7 +33,7 @@ record TaskResolvers(ClusterStore store, String cluster) {
     if (scope.hasTeam() && instance.has(Capabilities.TEAM_NAMES)) {
       if (pool.held().containsKey(scope.id())) {
         return pool.numberOf(scope.id());
-      } else if (!task.isRunning() && Versions.allow(seen, ClusterLevel.V0_7)) {
+      } else if (!task.isRunning()) {
         return Optional.of(add(scope));
       }
     }

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /** The values of one scrape. Each has a new registry, so a series ends with its subject. */
 public final class MetricPage {
-  /** Micrometer writes {@code 1.0} and {@code 1.0E7}. Scripts expect the integers of 0.3.0. */
+  /** Micrometer writes {@code 1.0} and {@code 1.0E7}. Scripts expect integers. */
   private static final Pattern VALUE = Pattern.compile("(?md)(?<= )\\d+\\.\\d+(E\\d+)?$");
 
   private final PrometheusMeterRegistry registry;

@@ -1,11 +1,13 @@
 package dev.ordinal.manager.model;
 
+import dev.ordinal.common.Internal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of the account. All callers share one account. */
+@Internal
 public enum AccountSetting {
   SERVICE_LONG_ARN_FORMAT("serviceLongArnFormat", "disabled", "enabled"),
   TASK_LONG_ARN_FORMAT("taskLongArnFormat", "disabled", "enabled"),

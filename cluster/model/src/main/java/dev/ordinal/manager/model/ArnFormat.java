@@ -1,5 +1,6 @@
 package dev.ordinal.manager.model;
 
+import dev.ordinal.common.Internal;
 import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
@@ -10,6 +11,7 @@ import java.util.TreeSet;
  *
  * @param longForms the enabled ones of {@link AccountSetting#ARN_FORMATS}
  */
+@Internal
 public record ArnFormat(Realm realm, Set<AccountSetting> longForms) {
   public ArnFormat {
     longForms = Collections.unmodifiableSortedSet(new TreeSet<>(longForms));

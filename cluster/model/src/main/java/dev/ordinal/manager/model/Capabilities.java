@@ -10,6 +10,7 @@ import java.util.stream.Stream;
  * The attributes by which an agent says what it can do, and by which a task definition requires it.
  * The names are those of Amazon's agent, except those with {@code ordinal} in them.
  */
+@Internal
 public final class Capabilities {
   private static final String OLD = "com.amazonaws.ecs.capability.";
   private static final String NEW = "ecs.capability.";
@@ -43,13 +44,13 @@ public final class Capabilities {
   public static final String NETWORK_LABELS = NEW + "ordinal.network-labels";
 
   /** The agent stops tasks when it has been cut off for their {@link TaskLimits}. */
-  @Internal public static final String FENCING = NEW + "ordinal.fencing";
+  public static final String FENCING = NEW + "ordinal.fencing";
 
   /** The agent follows its cluster's directory, and applies the provisions of tasks. */
-  @Internal public static final String DIRECTORY = NEW + "ordinal.directory";
+  public static final String DIRECTORY = NEW + "ordinal.directory";
 
   /** The agent answers each team with its own names. */
-  @Internal public static final String TEAM_NAMES = NEW + "ordinal.team-names";
+  public static final String TEAM_NAMES = NEW + "ordinal.team-names";
 
   /** The attribute with the name of the machine that runs the tasks. */
   public static final String HOSTNAME = "ecs.ordinal.hostname";
@@ -95,7 +96,6 @@ public final class Capabilities {
   }
 
   /** Whether an instance is known to run its tasks as plain processes. */
-  @Internal
   public static boolean runsProcesses(ContainerInstance instance) {
     return instance.has(TASK_NETWORK) && !runsContainers(instance);
   }

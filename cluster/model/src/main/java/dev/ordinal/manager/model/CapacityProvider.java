@@ -13,6 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param autoScalingGroupProvider null for a built-in provider
  * @param updateStatus null: it was never updated
  */
+@Internal
 public record CapacityProvider(
     String capacityProviderArn,
     String name,
@@ -28,7 +29,6 @@ public record CapacityProvider(
   }
 
   /** Whether Amazon ECS would start machines for it. Its tasks may then wait for room. */
-  @Internal
   public boolean hasManagedScaling() {
     return autoScalingGroupProvider != null
         && autoScalingGroupProvider

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.model;
 
+import dev.ordinal.common.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param resetOnHealthyTask whether a healthy task resets the failure count; null: it does
  * @param thresholdConfiguration null: half of the desired count, at least 3 and at most 200
  */
+@Internal
 public record CircuitBreaker(
     boolean enable,
     boolean rollback,

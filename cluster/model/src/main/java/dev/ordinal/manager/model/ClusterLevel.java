@@ -3,6 +3,7 @@ package dev.ordinal.manager.model;
 import dev.ordinal.common.Internal;
 import java.lang.module.ModuleDescriptor.Version;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -11,32 +12,30 @@ import java.util.stream.Stream;
  */
 @Internal
 public enum ClusterLevel {
-  /** Release 0.3.0 or older. */
-  V0_3,
-  /** Precedence, reservations and quotas. */
-  V0_4,
-  /** Tasks that wait for room, the archive, and the options of jobs. */
-  V0_5,
-  /** Teams, custom schedulers, the network, file systems and scaling. */
-  V0_6,
-  /** Names and volumes that teams own. */
-  V0_7;
+  /** The oldest release whose managers can run beside this one. */
+  V0_9,
+
+  V0_10;
 
   /** The release of this program. */
   public static final String OWN_RELEASE = "0.10.0";
 
-  public static final ClusterLevel OWN = of(OWN_RELEASE);
+  public static final ClusterLevel OWN = of(OWN_RELEASE).orElseThrow();
 
-  /** Returns the level of a release, such as {@code 0.6.1} or {@code 0.7.0-rc1}. */
-  public static ClusterLevel of(String release) {
+  public static final ClusterLevel OLDEST = V0_9;
+
+  /**
+   * Returns the level of a release, such as {@code 0.9.1} or {@code 0.10.0-rc1}. Empty: the release
+   * is too old to run beside this one.
+   */
+  public static Optional<ClusterLevel> of(String release) {
     Version given = Version.parse(release.replaceFirst("-.*", ""));
     return Stream.of(values())
         .filter(level -> Version.parse(level.number()).compareTo(given) <= 0)
-        .max(Comparator.naturalOrder())
-        .orElse(V0_3);
+        .max(Comparator.naturalOrder());
   }
 
-  /** Such as {@code 0.7}. */
+  /** Such as {@code 0.10}. */
   public String number() {
     return name().substring(1).replace('_', '.');
   }

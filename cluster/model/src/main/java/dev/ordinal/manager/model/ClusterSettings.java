@@ -1,5 +1,6 @@
 package dev.ordinal.manager.model;
 
+import dev.ordinal.common.Internal;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param containerInsights returned as set; no metrics are sent anywhere
  * @param capacityProviders the names of those associated with the cluster
  */
+@Internal
 public record ClusterSettings(
     String containerInsights,
     @Nullable Kept configuration,

@@ -24,7 +24,7 @@ public record Confinement(String team, DefaultSize defaults, boolean usesHost) {
   /** Marks a service that a team has created. Its healthy minimum gives way to guarantees. */
   public static final Tag CREATED_BY_TEAM = new Tag("aws:ordinal:created-by", "team");
 
-  /** Holds a copy in the row of a job or schedule, which older programs keep. */
+  /** Is reserved, because stored jobs and schedules may have a copy of their limits in it. */
   public static final String VARIABLE = "ORDINAL_TEAM_LIMITS";
 
   private static final String TAG = "aws:ordinal:team";

@@ -24,28 +24,6 @@ public record Container(
     networkBindings = Lists.copyOrEmpty(networkBindings);
   }
 
-  /** With nothing known of its image, size and health. */
-  @Released
-  public Container(
-      String containerArn,
-      String taskArn,
-      String name,
-      TaskStatus lastStatus,
-      @Nullable Integer exitCode,
-      @Nullable String reason,
-      List<NetworkBinding> networkBindings) {
-    this(
-        containerArn,
-        taskArn,
-        name,
-        lastStatus,
-        exitCode,
-        reason,
-        networkBindings,
-        new Spec(null, null, null, null, null),
-        Observed.NOTHING);
-  }
-
   /**
    * The address at which a port of the container is reached. Amazon's agent reports a range of
    * ports as one binding, whose two single ports are 0.

@@ -71,80 +71,6 @@ public record ContainerDefinition(
     volumesFrom = Lists.copyOrEmpty(volumesFrom);
   }
 
-  /** A container with the fields of release 0.2.0. */
-  @Released
-  public ContainerDefinition(
-      String name,
-      String image,
-      int cpu,
-      @Nullable Integer memory,
-      @Nullable Integer memoryReservation,
-      List<String> links,
-      List<PortMapping> portMappings,
-      @Nullable Boolean essential,
-      @Nullable List<String> entryPoint,
-      @Nullable List<String> command,
-      List<KeyValuePair> environment,
-      List<MountPoint> mountPoints,
-      List<VolumeFrom> volumesFrom,
-      @Nullable String hostname,
-      @Nullable String user,
-      @Nullable String workingDirectory,
-      @Nullable Boolean disableNetworking,
-      @Nullable Boolean privileged,
-      @Nullable Boolean readonlyRootFilesystem,
-      @Nullable List<String> dnsServers,
-      @Nullable List<String> dnsSearchDomains,
-      @Nullable List<HostEntry> extraHosts,
-      @Nullable List<String> dockerSecurityOptions,
-      @Nullable SortedMap<String, String> dockerLabels,
-      @Nullable List<Ulimit> ulimits,
-      @Nullable LogConfiguration logConfiguration) {
-    this(
-        name,
-        image,
-        cpu,
-        memory,
-        memoryReservation,
-        links,
-        portMappings,
-        essential,
-        entryPoint,
-        command,
-        environment,
-        mountPoints,
-        volumesFrom,
-        hostname,
-        user,
-        workingDirectory,
-        disableNetworking,
-        privileged,
-        readonlyRootFilesystem,
-        dnsServers,
-        dnsSearchDomains,
-        extraHosts,
-        dockerSecurityOptions,
-        dockerLabels,
-        ulimits,
-        logConfiguration,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null);
-  }
-
   /**
    * A published port of the container, or a range of them.
    *
@@ -229,10 +155,6 @@ public record ContainerDefinition(
       @Nullable List<Secret> secretOptions) {
     public LogConfiguration {
       Objects.requireNonNull(logDriver, "logDriver");
-    }
-
-    public LogConfiguration(String logDriver, @Nullable SortedMap<String, String> options) {
-      this(logDriver, options, null);
     }
   }
 

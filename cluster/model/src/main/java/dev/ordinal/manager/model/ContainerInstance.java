@@ -33,29 +33,6 @@ public record ContainerInstance(
     attributes = Lists.copyOrEmpty(attributes);
   }
 
-  /** With nothing wrong. */
-  @Released
-  public ContainerInstance(
-      String containerInstanceArn,
-      @Nullable String ec2InstanceId,
-      Status status,
-      @Nullable VersionInfo versionInfo,
-      List<Resource> registeredResources,
-      List<Attribute> attributes,
-      Moment registeredAt,
-      @Nullable Moment deregisteredAt) {
-    this(
-        containerInstanceArn,
-        ec2InstanceId,
-        status,
-        versionInfo,
-        registeredResources,
-        attributes,
-        registeredAt,
-        deregisteredAt,
-        null);
-  }
-
   /** The status of an instance. */
   public enum Status {
     ACTIVE,
@@ -99,7 +76,8 @@ public record ContainerInstance(
         registeredResources,
         attributes,
         registeredAt,
-        deregisteredAt);
+        deregisteredAt,
+        null);
   }
 
   /** Why it cannot run tasks; null: it can. An impaired instance counts as disconnected. */
@@ -142,7 +120,8 @@ public record ContainerInstance(
         registeredResources,
         attributes,
         registeredAt,
-        now);
+        now,
+        null);
   }
 
   /** Whether it was deregistered before {@code moment}. */

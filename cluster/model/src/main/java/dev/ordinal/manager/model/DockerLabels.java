@@ -1,6 +1,7 @@
 package dev.ordinal.manager.model;
 
 import com.google.common.net.InetAddresses;
+import dev.ordinal.common.Internal;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 /**
  * The {@code dockerLabels} of a container that ask Ordinal's agent for what ECS has no field for.
  */
+@Internal
 public record DockerLabels(Map<String, String> labels) {
   /** Host names, separated by commas, by which the containers of the task find this one. */
   public static final String NETWORK_ALIASES = "ordinal.network-aliases";

@@ -1,8 +1,10 @@
 package dev.ordinal.manager.model;
 
+import dev.ordinal.common.Internal;
 import java.util.Locale;
 
 /** The formats of events. */
+@Internal
 public enum EventFormat {
   /** Amazon CloudWatch Events, with the order ID as an additional field. */
   CLOUDWATCH,

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An agent's finding that a container has ended through no fault of its task. It is stored as the
- * end of the container's reason, which every release keeps.
+ * end of the container's reason.
  *
  * @param gpus the IDs of the broken GPUs; empty for the other kinds
  */

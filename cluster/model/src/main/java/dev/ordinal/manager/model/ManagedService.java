@@ -1,5 +1,6 @@
 package dev.ordinal.manager.model;
 
+import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.ServiceDeployment.Cause;
 import dev.ordinal.manager.model.ServiceDeployment.Status;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * always the target of the {@linkplain #latest latest} entry, or the revision that this entry rolls
  * back to.
  */
+@Internal
 public record ManagedService(Service service, ServiceDetails details) {
   /** Returns a service of which nothing else is stored. */
   public static ManagedService of(Service service) {

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who took the room of a task. It is stored as the victim's reason, which every release keeps.
+ * Who took the room of a task. It is stored as the victim's reason.
  *
  * @param group that of the successor, such as {@code service:web}
  */

@@ -11,17 +11,18 @@ import java.util.stream.Stream;
  * Interprets an agent's reports with the help of the task's definition, which says which containers
  * are essential and which have a health check.
  */
+@Internal
 public record ReportReading(TaskDefinition definition) {
   private static final String FAILED_TO_START = "Task failed to start";
 
   /** The reason of a task whose containers its restarted agent did not find. */
-  @Internal public static final String LOST = "Task was lost by its agent";
+  public static final String LOST = "Task was lost by its agent";
 
   /**
    * The reason of a task that has stopped with its machine or its agent. It begins like that of a
-   * lost task, so that earlier releases do not blame the task either.
+   * lost task, because the task is not to blame.
    */
-  @Internal public static final String SHUT_DOWN = Task.CUT_OFF + " by a shutdown";
+  public static final String SHUT_DOWN = Task.CUT_OFF + " by a shutdown";
 
   /** Returns the progress of a task after {@code report}. */
   public Task.Progress after(Task.Progress before, TaskReport report, Moment now) {
@@ -37,7 +38,7 @@ public record ReportReading(TaskDefinition definition) {
 
   /**
    * A stop that finds its program ended has no effect, whoever has asked for it. An agent gives
-   * this reason only if it knows that no signal came first. Those up to 0.6.0 never do.
+   * this reason only if it knows that no signal came first.
    */
   private static boolean precedesStop(TaskReport report) {
     return Task.CONTAINER_EXITED.equals(report.reason());

@@ -29,21 +29,8 @@ public record SchedulerFigures(
   public SchedulerFigures {
     conflicts = Collections.unmodifiableSortedMap(new TreeMap<>(conflicts));
     instances = Collections.unmodifiableSortedMap(new TreeMap<>(instances));
-    // Schedulers of release 0.2.0 publish none.
+    // The rows of release 0.2.0 have none.
     losses = losses == null ? List.of() : List.copyOf(losses);
-  }
-
-  /** Without losses. */
-  @Released
-  public SchedulerFigures(
-      String scheduler,
-      Moment since,
-      Tasks tasks,
-      Views views,
-      SortedMap<Conflict, Long> conflicts,
-      SortedMap<String, Long> instances,
-      @Nullable String cluster) {
-    this(scheduler, since, tasks, views, conflicts, instances, cluster, List.of());
   }
 
   /**

@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A service: tasks that schedulers keep running. The manager stores what is requested; schedulers
- * carry it out. Programs of release 0.2.0 rewrite this record and drop fields that they do not
- * know, so new fields belong in {@link ServiceDetails}.
+ * carry it out. Its further settings are in {@link ServiceDetails}.
  *
  * @param deployments the primary one first, then the others from new to old
  * @param events messages of schedulers, the newest first
@@ -101,11 +100,6 @@ public record Service(
     @Internal
     public Event {
       subject = subject == null ? LegacyEvents.subject(message) : subject;
-    }
-
-    /** An event in the form of release 0.3.0. */
-    public Event(String id, Moment createdAt, String message) {
-      this(id, createdAt, message, LegacyEvents.subject(message));
     }
 
     boolean isSteadyState() {
@@ -233,11 +227,6 @@ public record Service(
    * Returns the service with one more event, unless the last one says the same and the service was
    * not changed since.
    */
-  public Service telling(String id, Moment now, String message) {
-    return telling(id, now, message, LegacyEvents.subject(message));
-  }
-
-  /** The same with a known subject. */
   @Internal
   public Service telling(String id, Moment now, String message, EventSubject subject) {
     Moment asked = deployments.getFirst().updatedAt();
@@ -261,15 +250,6 @@ public record Service(
     List<Deployment> kept = new ArrayList<>(deployments);
     kept.removeIf(each -> !each.id().equals(newest) && !needed.contains(each.id()));
     return with(status, desiredCount, taskDefinition, kept, events);
-  }
-
-  /** Returns the service with its newest deployment only. */
-  public Service deployed() {
-    return needing(List.of());
-  }
-
-  public Service with(DeploymentConfiguration other) {
-    return with(other, placementConstraints, placementStrategy);
   }
 
   /** Returns the service with other limits and placement rules for its next tasks. */

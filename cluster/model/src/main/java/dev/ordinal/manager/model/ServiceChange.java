@@ -1,5 +1,6 @@
 package dev.ordinal.manager.model;
 
+import dev.ordinal.common.Internal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param before null: the transaction created the service
  */
+@Internal
 public record ServiceChange(@Nullable ManagedService before, ManagedService after) {
   /** A service that was deleted and created again is a new one. */
   public ServiceChange {

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.model;
 
+import dev.ordinal.common.Internal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param circuitBreaker likewise
  * @param outcome everything that schedulers change
  */
+@Internal
 public record ServiceDeployment(
     ServiceRevision target,
     List<String> sources,

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.model;
 
+import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.ServiceDeployment.Cause;
 import dev.ordinal.manager.model.ServiceDeployment.Status;
 import java.util.ArrayList;
@@ -8,18 +9,18 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The settings and the deployment history of a service. They are stored apart from the {@link
- * Service}, because programs of release 0.2.0 rewrite that record and drop fields they do not know.
+ * The settings and the deployment history of a service. They have a row of their own, beside that
+ * of the {@link Service}.
  *
  * @param cluster its name
  * @param createdAt of the service; tells it from an earlier one of the same name
  * @param history the newest first
  * @param generation a hybrid clock. It grows by one with each new {@linkplain #goalOf goal}, and
- *     jumps to the time in milliseconds before the first start of each further hour. Release 0.3.0
- *     drops it
+ *     jumps to the time in milliseconds before the first start of each further hour
  * @param lostInstances the sorted IDs of the instances with tasks of the service that a scheduler
- *     has found lost. Release 0.3.0 drops them
+ *     has found lost
  */
+@Internal
 public record ServiceDetails(
     String cluster,
     String serviceName,
@@ -38,19 +39,15 @@ public record ServiceDetails(
     lostInstances = Lists.copyOrEmpty(lostInstances);
   }
 
-  /** Without a generation, as in release 0.3.0. */
-  public ServiceDetails(
-      String cluster,
-      String serviceName,
-      Moment createdAt,
-      ServiceSettings settings,
-      List<ServiceDeployment> history) {
-    this(cluster, serviceName, createdAt, settings, history, 0, List.of());
-  }
-
   static ServiceDetails of(Service service, ServiceSettings settings) {
     return new ServiceDetails(
-        service.clusterName(), service.serviceName(), service.createdAt(), settings, List.of());
+        service.clusterName(),
+        service.serviceName(),
+        service.createdAt(),
+        settings,
+        List.of(),
+        0,
+        List.of());
   }
 
   boolean belongsTo(Service service) {

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.model;
 
+import dev.ordinal.common.Internal;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id that of its {@link Deployment}
  */
+@Internal
 public record ServiceRevision(String id, Moment createdAt, Template template) {
   /**
    * The settings of a service that only a new deployment changes.

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param healthCheckGracePeriodSeconds how long after its start an unhealthy task is not replaced
  * @param clientToken of the request that created the service
  */
+@Internal
 public record ServiceSettings(
     @Nullable CircuitBreaker circuitBreaker,
     int healthCheckGracePeriodSeconds,
@@ -48,7 +49,6 @@ public record ServiceSettings(
   }
 
   /** Whether {@code availabilityZoneRebalancing} is enabled. */
-  @Internal
   public boolean rebalances() {
     return "ENABLED".equals(inert.availabilityZoneRebalancing());
   }

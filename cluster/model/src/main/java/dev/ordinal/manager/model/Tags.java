@@ -21,9 +21,7 @@ public final class Tags {
   private static final Pattern TEXT = Pattern.compile("[\\p{L}\\p{Z}\\p{N}_.:/=+\\-@]*");
   private static final String RESERVED = "aws:";
 
-  /**
-   * Release 0.3.0 takes any key with the prefix {@code ordinal:}, so only likely typos are refused.
-   */
+  /** Users may choose keys with the prefix {@code ordinal:}, so only likely typos are refused. */
   private static final Pattern LIKE_OWN =
       Pattern.compile(
           "(?i)ordinal:(pre[cs]e+d[ae]n[cs]e|shares?|time[-_]?(limit|out)|lost[-_]?after)");

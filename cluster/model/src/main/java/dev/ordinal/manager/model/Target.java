@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param ports the host ports for all load balancers and registries, by container port and by the
  *     lower-case name of the target group or load balancer. Empty if release 0.2.0 stored it
  */
+@Internal
 public record Target(
     String task,
     String address,
@@ -48,7 +49,6 @@ public record Target(
   }
 
   /** The name of a load balancer's port in {@link #ports}. */
-  @Internal
   public static String portName(Service.LoadBalancer balancer) {
     String text =
         String.valueOf(

@@ -57,35 +57,6 @@ public record Task(
   /** The reason of a task whose program has ended by itself. */
   @Internal public static final String CONTAINER_EXITED = "Essential container in task exited";
 
-  /** With the default setup. */
-  @Released
-  public Task(
-      String taskArn,
-      String clusterArn,
-      String taskDefinitionArn,
-      String containerInstanceArn,
-      Overrides overrides,
-      @Nullable String startedBy,
-      String group,
-      Moment createdAt,
-      @Nullable String cpu,
-      @Nullable String memory,
-      Progress progress) {
-    this(
-        taskArn,
-        clusterArn,
-        taskDefinitionArn,
-        containerInstanceArn,
-        overrides,
-        startedBy,
-        group,
-        createdAt,
-        cpu,
-        memory,
-        progress,
-        TaskSetup.DEFAULT);
-  }
-
   /** Why a task ended, in the terms of ECS. */
   public enum StopCode {
     @JsonProperty("TaskFailedToStart")
@@ -191,28 +162,6 @@ public record Task(
       healthStatus = Objects.requireNonNullElse(healthStatus, HealthStatus.UNKNOWN);
     }
 
-    /** With unknown health. */
-    @Released
-    public Progress(
-        TaskStatus lastStatus,
-        TaskStatus desiredStatus,
-        List<Container> containers,
-        @Nullable Moment startedAt,
-        @Nullable Moment stoppedAt,
-        @Nullable String stoppedReason,
-        @Nullable StopCode stopCode) {
-      this(
-          lastStatus,
-          desiredStatus,
-          containers,
-          startedAt,
-          stoppedAt,
-          stoppedReason,
-          stopCode,
-          HealthStatus.UNKNOWN,
-          TaskTimes.NONE);
-    }
-
     public Progress withLastStatus(TaskStatus status) {
       return new Progress(
           status,
@@ -259,7 +208,15 @@ public record Task(
 
     public static Progress begun(List<Container> containers) {
       return new Progress(
-          TaskStatus.PENDING, TaskStatus.RUNNING, containers, null, null, null, null);
+          TaskStatus.PENDING,
+          TaskStatus.RUNNING,
+          containers,
+          null,
+          null,
+          null,
+          null,
+          HealthStatus.UNKNOWN,
+          TaskTimes.NONE);
     }
 
     /** Whether the reason says that a scheduler stopped the task. */

@@ -61,49 +61,6 @@ public record TaskDefinition(
     requiresAttributes = Lists.copyOrEmpty(requiresAttributes);
   }
 
-  /** A definition with the fields of release 0.2.0. */
-  @Released
-  public TaskDefinition(
-      String taskDefinitionArn,
-      String family,
-      int revision,
-      Status status,
-      @Nullable String taskRoleArn,
-      @Nullable String networkMode,
-      List<ContainerDefinition> containerDefinitions,
-      List<Volume> volumes,
-      List<PlacementConstraint> placementConstraints,
-      List<Attribute> requiresAttributes,
-      @Nullable String cpu,
-      @Nullable String memory,
-      @Nullable String executionRoleArn,
-      @Nullable List<String> requiresCompatibilities) {
-    this(
-        taskDefinitionArn,
-        family,
-        revision,
-        status,
-        taskRoleArn,
-        networkMode,
-        containerDefinitions,
-        volumes,
-        placementConstraints,
-        requiresAttributes,
-        cpu,
-        memory,
-        executionRoleArn,
-        requiresCompatibilities,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null);
-  }
-
   /** {@code 512} and {@code 0.5 GB} are the same, and so are {@code 256} and {@code .25 vCPU}. */
   private static @Nullable String size(String name, @Nullable String text) {
     if (text == null || text.isBlank()) {
@@ -236,10 +193,6 @@ public record TaskDefinition(
   /** The same, to be deleted since {@code now} unless it was before. */
   public TaskDefinition toDelete(Moment now) {
     return deleteRequestedAt == null ? with(new Life(status, deregisteredAt, now)) : this;
-  }
-
-  public TaskDefinition with(Status other) {
-    return with(new Life(other, deregisteredAt, deleteRequestedAt));
   }
 
   private TaskDefinition with(Life life) {

@@ -2,6 +2,7 @@ package dev.ordinal.manager.model;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.ordinal.common.Internal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param status null: the report is only about containers
  */
+@Internal
 public record TaskReport(
     @Nullable TaskStatus status,
     @Nullable String reason,

@@ -29,61 +29,14 @@ public record TaskSetup(
     @Nullable TaskLimits limits) {
   /** Of a task whose request said nothing about it. */
   public static final TaskSetup DEFAULT =
-      new TaskSetup("EC2", null, null, null, false, List.of(), List.of(), TaskRequest.NONE);
+      new TaskSetup(
+          "EC2", null, null, null, false, List.of(), List.of(), TaskRequest.NONE, null, null);
 
   public TaskSetup {
     launchType = Objects.requireNonNullElse(launchType, "EC2");
     attachments = Lists.copyOrEmpty(attachments);
     attributes = Lists.copyOrEmpty(attributes);
     limits = TaskLimits.NONE.equals(limits) ? null : limits;
-  }
-
-  /** Without limits. */
-  @Released
-  public TaskSetup(
-      String launchType,
-      @Nullable String platformVersion,
-      @Nullable String capacityProviderName,
-      @Nullable String availabilityZone,
-      boolean enableExecuteCommand,
-      List<Attachment> attachments,
-      List<Attribute> attributes,
-      TaskRequest request,
-      @Nullable Entitlement entitlement) {
-    this(
-        launchType,
-        platformVersion,
-        capacityProviderName,
-        availabilityZone,
-        enableExecuteCommand,
-        attachments,
-        attributes,
-        request,
-        entitlement,
-        null);
-  }
-
-  /** With the default precedence and share. */
-  @Released
-  public TaskSetup(
-      String launchType,
-      @Nullable String platformVersion,
-      @Nullable String capacityProviderName,
-      @Nullable String availabilityZone,
-      boolean enableExecuteCommand,
-      List<Attachment> attachments,
-      List<Attribute> attributes,
-      TaskRequest request) {
-    this(
-        launchType,
-        platformVersion,
-        capacityProviderName,
-        availabilityZone,
-        enableExecuteCommand,
-        attachments,
-        attributes,
-        request,
-        null);
   }
 
   @Internal

@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
  * waited.
  *
  * @param task has {@link Task#NO_INSTANCE}. Its status is {@code PENDING} while it waits
- * @param tags they are kept here, because older managers delete the tags of a task that they do not
- *     find
+ * @param tags they get a row of their own only when the task is placed
  */
 @Internal
 public record UnplacedTask(Task task, List<Tag> tags, Placement placement, Ticket ticket) {

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.model;
 
+import dev.ordinal.common.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param url with http or https
  * @param secret signs the requests; null: they are not signed
  */
+@Internal
 public record Webhook(String name, String url, EventFormat format, @Nullable String secret) {
   /**
    * The position of the receiver.

@@ -15,7 +15,7 @@ public final class CloudMap {
   private static final Pattern DNS_NAME =
       Pattern.compile("(?=.{1,127}$)\\w[\\w-]{0,62}(\\.\\w[\\w-]{0,62})*");
 
-  /** No request can set or remove this tag, and release 0.6.0 keeps it. */
+  /** No request can set or remove this tag. */
   private static final String CREATOR_TAG = "aws:ordinal:owner";
 
   private CloudMap() {}

@@ -73,7 +73,7 @@ public sealed interface Listed {
    * An active service.
    *
    * @param discovery its names in Cloud Map
-   * @param claim null from a manager of release 0.6.0
+   * @param claim null in a directory file of release 0.6.0
    */
   record Names(String service, List<String> discovery, @Nullable Claim claim) implements Listed {
     public Names {

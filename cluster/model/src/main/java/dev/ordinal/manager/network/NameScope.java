@@ -20,7 +20,7 @@ public record NameScope(String namespace, String team) {
         : new NameScope(id.substring(0, at), id.substring(at + 1));
   }
 
-  /** Names it in the pool of resolvers. Release 0.6.0 takes this for a namespace. */
+  /** Names it in the pool of resolvers. */
   public String id() {
     return hasTeam() ? namespace + "@" + team : namespace;
   }

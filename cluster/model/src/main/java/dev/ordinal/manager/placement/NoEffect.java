@@ -93,10 +93,8 @@ public final class NoEffect {
 
   private void look(ContainerDefinition container, TaskDefinition definition) {
     lookAtLifecycle(container);
-    // Every agent has this attribute, except Ordinal's of release 0.2.0 and before.
-    boolean isOld = !instance.has(Capabilities.ORDERING);
     if (!Capabilities.runsContainers(instance)) {
-      lookAsProcess(container, isOld);
+      lookAsProcess(container);
     } else {
       add(
           "versionConsistency",
@@ -105,18 +103,14 @@ public final class NoEffect {
       lookAtSwap(container, definition);
       lookAtLabels(DockerLabels.of(container), definition);
     }
-    if (isOld) {
-      add("interactive", container.interactive());
-      add("pseudoTerminal", container.pseudoTerminal());
-    }
     if (!Capabilities.logsIn(instance)) {
       add("repositoryCredentials", container.repositoryCredentials());
     }
     // Ordinal's agent keeps the output on the instance.
-    if (isOld || instance.has(Capabilities.TASK_NETWORK)) {
+    if (instance.has(Capabilities.TASK_NETWORK)) {
       ContainerDefinition.LogConfiguration log = container.logConfiguration();
       boolean isAmazons = log != null && log.logDriver().startsWith("aws");
-      add("logConfiguration", isAmazons && (isOld || !hasLogGroup(container)));
+      add("logConfiguration", isAmazons && !hasLogGroup(container));
       add("firelensConfiguration", container.firelensConfiguration());
     }
   }
@@ -168,7 +162,7 @@ public final class NoEffect {
     }
   }
 
-  private void lookAsProcess(ContainerDefinition container, boolean isOld) {
+  private void lookAsProcess(ContainerDefinition container) {
     add("disableNetworking", container.disableNetworking());
     add("dnsSearchDomains", container.dnsSearchDomains());
     add("dnsServers", container.dnsServers());
@@ -179,20 +173,13 @@ public final class NoEffect {
     add("interactive", container.interactive());
     add("links", container.links());
     add("linuxParameters", container.linuxParameters());
-    add(
-        "logConfiguration",
-        container.logConfiguration() != null && (isOld || !hasLogGroup(container)));
+    add("logConfiguration", container.logConfiguration() != null && !hasLogGroup(container));
     add("memory", container.memory());
     add("mountPoints", container.mountPoints());
     add("pseudoTerminal", container.pseudoTerminal());
     add("readonlyRootFilesystem", container.readonlyRootFilesystem());
     add("systemControls", container.systemControls());
     add("volumesFrom", container.volumesFrom());
-    if (isOld) {
-      add("ulimits", container.ulimits());
-      add("user", container.user());
-      add("workingDirectory", container.workingDirectory());
-    }
   }
 
   private void add(String field, @Nullable Object value) {

@@ -4,7 +4,7 @@ import java.util.List;
 
 /**
  * Tells Ordinal's agent whether it may serve its instance. It is the first message of a connection,
- * and comes again when there is news. Managers of 0.3.0 send none.
+ * and comes again when there is news.
  *
  * @param disowned the ARNs of tasks that the agent must stop without a report
  */

@@ -35,7 +35,7 @@ public record PayloadMessage(
    * @param networkMode null: {@code bridge}
    * @param associations the GPUs of its containers
    * @param lastStatus as the manager knows it; only Ordinal's agent reads it
-   * @param ordinalLaunch only Ordinal's agent reads it; null: the manager is of 0.2.0 or older
+   * @param ordinalLaunch only Ordinal's agent reads it
    */
   public record OfTask(
       String arn,

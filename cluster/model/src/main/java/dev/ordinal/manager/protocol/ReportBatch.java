@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reports about several tasks, in one call. Managers up to 0.4.0 do not know it.
+ * The reports about several tasks, in one call.
  *
  * @param reports those of one task are in their order, and are stored as one change
  */

@@ -84,9 +84,8 @@ public record UsageReport(String since, List<Line> shares, List<Line> days) {
       Map<String, Measured> measured) {
     private static final double SECOND_MILLIS = 1_000;
 
-    /** A manager of release 0.5.0 sends no measurements. */
     public Line {
-      measured = measured == null ? ImmutableSortedMap.of() : ImmutableSortedMap.copyOf(measured);
+      measured = ImmutableSortedMap.copyOf(measured);
     }
 
     static Line of(@Nullable String day, String share, Usage usage) {

@@ -1,10 +1,12 @@
 package dev.ordinal.scheduler.chain;
 
+import dev.ordinal.common.Internal;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** What became of looking for an instance. */
+@Internal
 public sealed interface Decision {
   /** The task goes to {@code instance}, as it was before. */
   record Placed(Instance instance) implements Decision {}

@@ -21,6 +21,7 @@ import org.pcollections.TreePSet;
  * The instances of a cluster at one moment, indexed for planning. It is immutable. A change takes
  * logarithmic time, and the new fleet shares the rest with the old one.
  */
+@Internal
 public final class Fleet {
   static final IndexedSet<Instance> NO_INSTANCES =
       IndexedSet.empty(Comparator.comparing(Instance::id), instance -> instance);
@@ -170,7 +171,6 @@ public final class Fleet {
   }
 
   /** Reports how {@code other} differs. A changed instance is both removed and added. */
-  @Internal
   public void compare(Fleet other, Consumer<Instance> removed, Consumer<Instance> added) {
     instances.compare(other.instances, removed, added);
   }

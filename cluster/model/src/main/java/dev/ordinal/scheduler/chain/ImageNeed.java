@@ -19,7 +19,7 @@ public enum ImageNeed {
   /** The commands are meant for the host. */
   NONE;
 
-  /** Every agent of Ordinal since 0.3.0 has this attribute, and Amazon's does not. */
+  /** Every agent of Ordinal has this attribute, and Amazon's does not. */
   public static final String OWN_AGENT = "ecs.capability.ordinal.task-network";
 
   /** The instance is part of a trial on one machine, and its processes stand in for containers. */

@@ -99,13 +99,6 @@ public record Instance(
     NONE
   }
 
-  /** The same with so much more room, in units of 1,024 a core and in MiB. */
-  public Instance withRoom(long cpu, long memory) {
-    Free more =
-        new Free(free.cpu() + cpu, free.memory() + memory, free.takenPorts(), free.devices());
-    return new Instance(id, takesTasks, agent, more, attributes, groups, gpuTasks);
-  }
-
   /** The same with one task more, on the GPUs that {@link Free#gpusFor} names. */
   public Instance with(Need need, String group) {
     return with(need, group, free.gpusFor(need.gpu()));

@@ -1,6 +1,9 @@
 package dev.ordinal.scheduler.chain;
 
+import dev.ordinal.common.Internal;
+
 /** Why a task cannot go to an instance: the first check that fails, in this order. */
+@Internal
 public enum Obstacle {
   /** It takes no new tasks: it is draining, or in quarantine. */
   INACTIVE,

@@ -2,7 +2,6 @@ package dev.ordinal.scheduler.chain;
 
 import dev.ordinal.common.Internal;
 import dev.ordinal.scheduler.query.InstanceQuery;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -23,13 +22,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The strategies of ECS are exact, and use a {@link Ranking}. Without a strategy, the planner
  * draws instances until one fits, and ranks them only if few do.
  */
+@Internal
 public final class Planner {
-  /**
-   * Schedulers that want the same instance at the same time seldom want the same three. More would
-   * only make transactions larger.
-   */
-  private static final int OTHERS_MAX = 2;
-
   /** The sample from which an alternative to the best fit is chosen. */
   private static final int ALTERNATIVE_SAMPLES = 8;
 
@@ -67,7 +61,6 @@ public final class Planner {
   /**
    * Where a strategy leaves the choice to chance, this planner avoids {@code contested} instances.
    */
-  @Internal
   public Planner(Fleet fleet, RandomGenerator chance, Predicate<Instance> contested) {
     this.contested = contested;
     this.fleet = fleet;
@@ -87,16 +80,6 @@ public final class Planner {
     return fleet;
   }
 
-  /**
-   * Frees room on an instance. Does nothing if the planner does not know the instance.
-   *
-   * @param cpu units, 1,024 a core
-   * @param memory MiB
-   */
-  public void giveBack(String id, long cpu, long memory) {
-    fleet.instance(id).ifPresent(instance -> know(instance.withRoom(cpu, memory)));
-  }
-
   private void know(Instance instance) {
     fleet = fleet.with(instance);
     failure = null;
@@ -105,7 +88,6 @@ public final class Planner {
   /**
    * Counts a task of the group on an instance where its room is taken already, by a reservation.
    */
-  @Internal
   public void countTask(String id, String group) {
     fleet.instance(id).ifPresent(instance -> know(instance.with(NOTHING, group)));
   }
@@ -161,38 +143,9 @@ public final class Planner {
     return chosen;
   }
 
-  /**
-   * Like {@link #place(Need, Rules)}, but chooses among the {@code preferred} instances if the task
-   * fits on one. It examines all instances only if few are preferred.
-   */
-  public Decision placePreferring(Need need, Rules rules, Predicate<Instance> preferred) {
-    return best(need, rules, preferred, 0)
-        .or(() -> best(need, rules, _ -> true, 0))
-        .map(chosen -> placed(chosen, need, rules))
-        .orElseGet(() -> nowhere(need, rules));
-  }
-
   private boolean isCandidate(Instance instance, Need need, Rules rules) {
     return fleet.instance(instance.id()).filter(instance::equals).isPresent()
         && obstacle(instance, need, rules) == null;
-  }
-
-  /**
-   * Two instances that a task could have instead of the one just {@code chosen}, or fewer, the best
-   * first. Reserves no place.
-   */
-  public List<Instance> others(Need need, Rules rules, Choice choice, Instance chosen) {
-    List<Instance> taken = new ArrayList<>(fleet.instance(chosen.id()).stream().toList());
-    List<Instance> others = new ArrayList<>();
-    while (others.size() < OTHERS_MAX) {
-      Optional<Instance> next = choose(need, rules, choice, taken);
-      if (next.isEmpty() || taken.contains(next.get()) || !isCandidate(next.get(), need, rules)) {
-        break;
-      }
-      others.add(next.get());
-      taken.add(next.get());
-    }
-    return others;
   }
 
   /**
@@ -200,7 +153,6 @@ public final class Planner {
    *
    * @param taken the instances that the task has already, if this is to be an alternative
    */
-  @Internal
   public Optional<Instance> choose(Need need, Rules rules, Choice choice, List<Instance> taken) {
     return chooseAmong(need, rules, choice, taken, null);
   }
@@ -211,7 +163,6 @@ public final class Planner {
    *
    * @param failures how often such tasks have failed lately, by the ID of the instance
    */
-  @Internal
   public Optional<Instance> choose(
       Need need, Rules rules, Choice choice, List<Instance> taken, Map<String, Integer> failures) {
     Optional<Instance> chosen = choose(need, rules, choice, taken);

@@ -1,5 +1,6 @@
 package dev.ordinal.scheduler.chain;
 
+import dev.ordinal.common.Internal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -17,6 +18,7 @@ import java.util.SortedSet;
  * spread gives up first, and of packed instances the one that has most left. All schedulers choose
  * alike.
  */
+@Internal
 public final class Pruner {
   private final Map<String, Host> hosts = new HashMap<>();
   private final List<Strategy> strategies;

@@ -2,6 +2,7 @@ package dev.ordinal.scheduler.chain;
 
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Lists;
+import dev.ordinal.common.Internal;
 import dev.ordinal.scheduler.chain.Scoring.Part;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,6 +27,7 @@ import org.pcollections.TreePMap;
  * <p>Tasks of all sizes can share the ranking of a task without amounts: a choice skips the
  * instances that are too full.
  */
+@Internal
 public final class Ranking {
   /** If more than one instance in so many has changed, sorting them all is faster. */
   private static final int REBUILD_SHARE = 4;

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps rankings from one plan to the next, so that a plan ranks only the instances that have
  * changed. It may drop any entry. A ranking affects the cost of a plan, never its result.
  */
+@Internal
 public interface RankingCache {
   /** Keeps nothing. */
   RankingCache NONE =
@@ -26,12 +27,10 @@ public interface RankingCache {
   void put(Ranking.Criteria criteria, Ranking ranking);
 
   /** Lends a packer to one caller; null if this cache keeps none. */
-  @Internal
   default @Nullable Packer borrowPacker() {
     return null;
   }
 
   /** Ends the loan. */
-  @Internal
   default void returnPacker(Packer packer) {}
 }

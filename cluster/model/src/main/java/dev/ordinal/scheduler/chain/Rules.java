@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param sameAttribute the tasks that start together need one value of it; null: none. The engine
  *     honours it. A {@link Planner} sees one task at a time, and does not
  */
+@Internal
 public record Rules(
     String group,
     List<InstanceQuery> queries,
@@ -36,12 +37,10 @@ public record Rules(
     this(group, queries, distinctInstance, strategies, null);
   }
 
-  @Internal
   public Rules with(List<Strategy> others) {
     return new Rules(group, queries, distinctInstance, others, sameAttribute);
   }
 
-  @Internal
   public Rules with(Topology topology) {
     return new Rules(
         group,
@@ -51,7 +50,6 @@ public record Rules(
         topology.sameAttribute());
   }
 
-  @Internal
   public Rules inGroup(String other) {
     return new Rules(other, queries, distinctInstance, strategies, sameAttribute);
   }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordinal.scheduler.chain.Strategy.Amount;
 import dev.ordinal.scheduler.query.InstanceQuery;
 import dev.ordinal.scheduler.query.Subject;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -128,17 +127,10 @@ class PlannerPropertiesTest {
                 assertThat(fitting).isEqualTo(model.fitting());
                 return Optional.of(fitting.getFirst());
               });
-      checkPreference(planner.copy(), model);
       switch (planner.place(model.need(), model.rules(), choice)) {
         case Decision.Placed(Instance chosen) -> {
           assertThat(model.best(List.of())).contains(chosen);
           planned.put(chosen.id(), chosen.with(model.need(), model.rules().group()));
-          List<String> taken = new ArrayList<>(List.of(chosen.id()));
-          for (Instance other : planner.others(model.need(), model.rules(), choice, chosen)) {
-            assertThat(model.best(taken)).contains(other);
-            taken.add(other.id());
-          }
-          assertThat(taken.size() == 3 || model.best(taken).isEmpty()).isTrue();
         }
         case Decision.Nowhere(SortedMap<String, Obstacle> obstacles) -> {
           assertThat(model.fitting()).isEmpty();
@@ -147,18 +139,6 @@ class PlannerPropertiesTest {
               assertThat(obstacles.get(id))
                   .isEqualTo(Planner.obstacle(instance, model.need(), model.rules())));
         }
-      }
-    }
-
-    private void checkPreference(Planner planner, PlainPlanner model) {
-      int oneIn = 1 + random.nextInt(20);
-      List<String> shunned =
-          plain.keySet().stream().filter(_ -> random.nextInt(oneIn) > 0).toList();
-      List<Instance> allowed = model.best(model.best(shunned).isEmpty() ? List.of() : shunned);
-      switch (planner.placePreferring(
-          model.need(), model.rules(), each -> !shunned.contains(each.id()))) {
-        case Decision.Placed(Instance chosen) -> assertThat(allowed).contains(chosen);
-        case Decision.Nowhere _ -> assertThat(allowed).isEmpty();
       }
     }
 
@@ -253,19 +233,6 @@ class PlannerPropertiesTest {
       assertThat(second.place(SMALL, rules)).isInstanceOf(Decision.Placed.class);
     }
     assertThat(query.calls).isLessThan(20);
-  }
-
-  @Test
-  void aPreferenceForHalfOfTheInstancesIsAskedAboutFew() {
-    List<Instance> asked = new ArrayList<>();
-    Decision decision =
-        new Planner(large(), new Random(1))
-            .placePreferring(
-                SMALL,
-                new Rules("web", List.of(), false, List.of(new Strategy.Binpack(Amount.MEMORY))),
-                each -> asked.add(each) && each.id().hashCode() % 2 == 0);
-    assertThat(((Decision.Placed) decision).instance().id().hashCode()).isEven();
-    assertThat(asked).hasSizeLessThan(20);
   }
 
   @Test

@@ -184,12 +184,12 @@ public final class JoinClient implements AutoCloseable {
             Messages.Progress.class);
   }
 
-  /** The history of that server's replica; empty if the server is down, or runs 0.4.0. */
+  /** The history of that server's replica; empty if the server is down. */
   Optional<UUID> history(Endpoints server) throws InterruptedException {
     return ask(server, Messages.HISTORY, Messages.History.class).map(Messages.History::id);
   }
 
-  /** Empty if that server's replica is down, or it runs 0.5.0 or older. */
+  /** Empty if that server's replica is down. */
   Optional<LogEnd> logEnd(Endpoints server) throws InterruptedException {
     return ask(server, Messages.LOG_END, LogEnd.class);
   }

@@ -80,9 +80,8 @@ public final class Messages {
   record Caller(String name, String secret) {}
 
   /**
-   * The present servers; none if the caller is not {@code known}. A machine of 0.4.0 then stops,
-   * and a later one only with {@code removedAt}. {@code keysDue} tells it to fetch its {@link
-   * Credentials}.
+   * The present servers; none if the caller is not {@code known}. It stops only with {@code
+   * removedAt}. {@code keysDue} tells it to fetch its {@link Credentials}.
    */
   record Servers(
       boolean known,

@@ -7,7 +7,7 @@ import dev.ordinal.console.Console;
 import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.FeatureRows;
-import dev.ordinal.manager.history.ArchiveMigration;
+import dev.ordinal.manager.migration.Migration;
 import dev.ordinal.services.ServiceScheduler;
 import dev.ordinal.services.dns.DnsServer;
 import java.io.IOException;
@@ -44,7 +44,7 @@ public final class ControlPlane implements AutoCloseable {
   public ControlPlane(Manager.Settings settings, Optional<InetSocketAddress> bloxApi) {
     try (OrdinalClient client =
         OrdinalClient.builder(settings.store()).name("control-plane").build()) {
-      new ArchiveMigration(client, settings.stoppedKept()).run();
+      new Migration(client, settings.stoppedKept()).beforeStart();
     }
     this.store = ClusterStore.connectScheduler(settings.store(), "control-plane");
     try {

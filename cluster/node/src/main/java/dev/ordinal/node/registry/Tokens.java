@@ -15,7 +15,7 @@ public record Tokens(OrdinalClient client, ClusterKey key) {
   private static final int COUNT_MAX = 1_000;
   private static final Rows<Entry> ROWS = new Rows<>("token", Entry.class);
 
-  /** A server of 0.4.0 would ignore a limit, so it must not find such a token. */
+  /** Ends the name of the row of a token with a limited number of uses. */
   private static final String LIMITED = ".limited";
 
   /**

@@ -24,9 +24,6 @@ public record Upgrades(OrdinalClient client) {
   /** A node stops within this time. After that, the leader knows that its replica is down. */
   private static final Duration TURN_TIME = Duration.ofSeconds(100);
 
-  /** The only release whose nodes announce no version. */
-  private static final String SILENT = "0.4.0";
-
   private static final Rows<Entry> VERSIONS = new Rows<>("version", Entry.class);
   private static final Rows<String> TURN = new Rows<>("turn", String.class);
   private static final String RESTART = "restart";
@@ -73,7 +70,7 @@ public record Upgrades(OrdinalClient client) {
                       new ManagerVersion(
                           each.endpoints().address(Port.MANAGER),
                           each.name(),
-                          version.orElse(SILENT)));
+                          version.orElse(ManagerVersion.UNKNOWN)));
                 }
               }
               Versions.putServers(draft, servers);
@@ -107,7 +104,7 @@ public record Upgrades(OrdinalClient client) {
   public static Optional<Machine> next(
       List<Machine> all, Map<String, String> versions, int leader) {
     Function<Machine, Version> version =
-        each -> Version.parse(versions.getOrDefault(each.name(), SILENT));
+        each -> Version.parse(versions.getOrDefault(each.name(), ManagerVersion.UNKNOWN));
     return all.stream()
         .map(version)
         .max(Comparator.naturalOrder())

@@ -11,7 +11,6 @@ import dev.ordinal.node.registry.Administrators;
 import dev.ordinal.node.registry.Machine;
 import dev.ordinal.node.registry.Machines;
 import dev.ordinal.node.registry.Profiles;
-import dev.ordinal.node.registry.Upgrades;
 import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Table;
 import dev.ordinal.terminal.Within;
@@ -139,15 +138,8 @@ public final class ProfileVerbs {
     }
   }
 
-  /** A server of 0.4.0 would lose its administrator, and could no longer remove a machine. */
   private static void replaceAdministrator(ServerAccess server, String owner)
       throws InterruptedException {
-    Waiting.untilDone(
-        PATIENCE,
-        "upgrade " + owner + " first",
-        () ->
-            new Messages.Progress(
-                Upgrades.versions(server.client().snapshot()).containsKey(owner), ""));
     String identity = new Administrators(server.client()).replace(owner);
     if (owner.equals(server.settings().name())) {
       Path script = new ProfileFolder(server.folder().admin()).script();

@@ -182,10 +182,10 @@ class RegistryIT {
     DirectStore clusters = new DirectStore(client);
     machines.markJoined(machines.add(server("a", "a", "a")));
     Machine idle = machines.add(server("b", "b", "b"));
-    upgrades.started("b", "0.5.0-SNAPSHOT");
+    upgrades.started("b", "0.9.0");
     upgrades.publish("a");
-    assertThatThrownBy(() -> Versions.require(clusters.current(), ClusterLevel.V0_6, "It"))
-        .hasMessageContaining("server b has release 0.5.0");
+    assertThatThrownBy(() -> Versions.require(clusters.current(), ClusterLevel.V0_10, "It"))
+        .hasMessageContaining("server b has release 0.9.0");
 
     machines.remove(idle, NOW);
     upgrades.publish("a");

@@ -140,6 +140,7 @@ final class PlayedInstances {
         EcsRecords.resources(capacity.cpu(), capacity.memory(), instance.gpus()),
         instance.attributes(),
         new Moment(cluster.now().toEpochMilli()),
+        null,
         null);
   }
 

@@ -235,7 +235,11 @@ class SpanReaderIT {
     var _ =
         jobs.submit(
             name,
-            new JobRequest(cluster.name(), "work", List.of(), count, false, priority, name, 0, 0));
+            JobRequest.builder(cluster.name(), "work")
+                .count(count)
+                .priority(priority)
+                .share(name)
+                .build());
   }
 
   private void pass(int seconds) {

@@ -21,7 +21,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.annotation.JsonDeserialize;
-import tools.jackson.databind.annotation.JsonSerialize;
 
 /**
  * The row of one run of a job: equal tasks that run to completion. {@link JobState} has all its
@@ -45,9 +44,7 @@ import tools.jackson.databind.annotation.JsonSerialize;
 @RecordBuilder
 public record Job(
     String name,
-    @JsonProperty("wish")
-        @JsonSerialize(converter = StoredRequest.Writing.class)
-        @JsonDeserialize(converter = StoredRequest.Reading.class)
+    @JsonProperty("wish") @JsonDeserialize(converter = StoredRequest.Reading.class)
         JobRequest request,
     Moment submittedAt,
     int position,
@@ -132,7 +129,7 @@ public record Job(
     return implied;
   }
 
-  /** Returns the {@link #request}, by the name that it has in the row and in earlier releases. */
+  /** Returns the {@link #request}, by the name that it has in the row. */
   public JobRequest wish() {
     return request;
   }

@@ -6,7 +6,6 @@ import dev.ordinal.manager.access.VolumeUse;
 import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Precedence;
-import dev.ordinal.manager.model.Released;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskLimits;
 import dev.ordinal.manager.model.WorkOption;
@@ -89,62 +88,6 @@ public record JobRequest(
     String _ = checkedName(share);
   }
 
-  /** With the limits of the cluster. */
-  @Released
-  public JobRequest(
-      String cluster,
-      String taskDefinition,
-      List<String> command,
-      int count,
-      boolean gang,
-      int priority,
-      String share,
-      int retries,
-      long deadlineSeconds,
-      @Nullable TaskSettings settings,
-      @Nullable Integer precedence) {
-    this(
-        cluster,
-        taskDefinition,
-        command,
-        count,
-        gang,
-        priority,
-        share,
-        retries,
-        deadlineSeconds,
-        settings,
-        precedence,
-        null,
-        null);
-  }
-
-  /** With the size and the environment of the task definition. */
-  @Released
-  public JobRequest(
-      String cluster,
-      String taskDefinition,
-      List<String> command,
-      int count,
-      boolean gang,
-      int priority,
-      String share,
-      int retries,
-      long deadlineSeconds) {
-    this(
-        cluster,
-        taskDefinition,
-        command,
-        count,
-        gang,
-        priority,
-        share,
-        retries,
-        deadlineSeconds,
-        null,
-        null);
-  }
-
   /** Returns a builder with the defaults of {@code batch submit}. */
   public static JobRequestBuilder builder(String cluster, String taskDefinition) {
     return JobRequestBuilder.builder()
@@ -159,9 +102,7 @@ public record JobRequest(
     return withOptions(other);
   }
 
-  /**
-   * Returns the request with these options. Limits and topology keep the fields that 0.5.0 reads.
-   */
+  /** Returns the request with these options. Limits and topology have fields of their own. */
   public JobRequest with(WorkOptions all) {
     return with()
         .limits(all.limits())
@@ -199,7 +140,7 @@ public record JobRequest(
 
   /**
    * Returns the request without the parts that can be large, such as command and environment. It
-   * cannot run. Its deadline has passed, so that release 0.5.0 refuses a retry too.
+   * cannot run, so its deadline has passed.
    */
   public JobRequest withoutDetails() {
     return with()

@@ -12,7 +12,6 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.annotation.JsonDeserialize;
-import tools.jackson.databind.annotation.JsonSerialize;
 
 /**
  * Holds a job that runs again and again. The transaction that submits a run also moves {@code next}
@@ -25,9 +24,7 @@ import tools.jackson.databind.annotation.JsonSerialize;
 public record Schedule(
     String name,
     Timing timing,
-    @JsonSerialize(converter = StoredRequest.Writing.class)
-        @JsonDeserialize(converter = StoredRequest.Reading.class)
-        JobRequest job,
+    @JsonDeserialize(converter = StoredRequest.Reading.class) JobRequest job,
     Moment next,
     Log log,
     boolean vixie)

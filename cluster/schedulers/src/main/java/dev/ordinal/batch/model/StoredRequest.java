@@ -6,13 +6,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.util.StdConverter;
 
 /**
- * The form of a request in the row of a job or schedule. Releases up to 0.5.0 drop its confinement
- * when they write the row, but keep its variables. So one variable has a copy, which also follows
- * the request into their runs, retries and tasks.
+ * Reads the request in the row of a job or schedule. Rows that releases up to 0.9.0 wrote have a
+ * copy of the team's limits in a variable, and some have only that copy.
  */
 public final class StoredRequest {
   private StoredRequest() {}
@@ -22,30 +20,19 @@ public final class StoredRequest {
         request.settingsOrNone().environment(), Collections.emptySortedMap());
   }
 
-  private static JobRequest withCopy(JobRequest request, @Nullable String copy) {
-    SortedMap<String, String> all = new TreeMap<>(variables(request));
-    all.compute(Confinement.VARIABLE, (_, _) -> copy);
-    return request.withSettings(request.settingsOrNone().withEnvironment(all));
-  }
-
-  /** Adds the copy. */
-  static final class Writing extends StdConverter<JobRequest, JobRequest> {
-    @Override
-    public JobRequest convert(JobRequest request) {
-      return request.confinement().map(each -> withCopy(request, each.text())).orElse(request);
-    }
-  }
-
   /** Takes the copy out, and restores a confinement that was dropped. */
   static final class Reading extends StdConverter<JobRequest, JobRequest> {
     @Override
     public JobRequest convert(JobRequest stored) {
-      String copy = variables(stored).get(Confinement.VARIABLE);
+      SortedMap<String, String> variables = new TreeMap<>(variables(stored));
+      String copy = variables.remove(Confinement.VARIABLE);
       if (copy == null) {
         return stored;
       }
       Confinement confinement = stored.confinement().or(() -> Confinement.parse(copy)).orElse(null);
-      return withCopy(stored, null).with(stored.optionsOrNone().withConfinement(confinement));
+      return stored
+          .withSettings(stored.settingsOrNone().withEnvironment(variables))
+          .with(stored.optionsOrNone().withConfinement(confinement));
     }
   }
 }

@@ -165,10 +165,6 @@ public final class JobPlan {
   public Plan answering(SchedulerState state) {
     Plan.Builder answer =
         plan.clone().setOrder(plan.getOrder() == 0 ? state.order() : plan.getOrder());
-    if (state.revision() == 0) {
-      answer.getItemsBuilderList().forEach(Item.Builder::clearSuccessor);
-      return answer.clearReason().build();
-    }
     List<String> spares = new ArrayList<>();
     for (Item item : defaults) {
       spares.addAll(item.getSparesList());

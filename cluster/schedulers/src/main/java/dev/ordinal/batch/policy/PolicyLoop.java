@@ -53,19 +53,7 @@ public final class PolicyLoop {
       request.setWakeAt(result.getWakeAt());
     }
     read(request);
-    int revision = state.revision();
-    Plan plan = policy.plan(state).answering(state);
-    try {
-      result = commit(plan);
-    } catch (EcsException refused) {
-      // The call may have failed over to an older manager.
-      read(request.setWakeAt(0));
-      if (state.revision() >= revision) {
-        throw refused;
-      }
-      result = PlanResult.newBuilder().setWakeAt(0).build();
-      return;
-    }
+    result = commit(policy.plan(state).answering(state));
     warnOfMistakes();
     state.planned(result.getRefusalsList());
   }

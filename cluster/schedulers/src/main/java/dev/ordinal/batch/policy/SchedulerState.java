@@ -129,10 +129,6 @@ public final class SchedulerState {
             || (job.getConstrained() && cause == Refusal.Cause.NO_ROOM));
   }
 
-  int revision() {
-    return last.getRevision();
-  }
-
   @Internal
   public String cursor() {
     return last.getCursor();

@@ -45,11 +45,14 @@ final class PlanCommit {
   private final Moment now;
   private final Refusals refusals = new Refusals();
 
-  /** Holds the starts that have no room so far, by their owner. */
+  /** Holds the starts that have no capacity so far, by their owner. */
   private final Map<String, Blocked> blocked = new LinkedHashMap<>();
 
-  /** Holds the IDs of the jobs that have started on free room. */
+  /** Holds the IDs of the jobs that have started on free capacity. */
   private final Set<String> started = new HashSet<>();
+
+  /** Holds the IDs of the jobs that were refused because a rival comes first. */
+  private final Set<String> outranked = new HashSet<>();
 
   record Blocked(Decision start, Turn turn) {}
 
@@ -69,23 +72,28 @@ final class PlanCommit {
         .filter(each -> each.successor().isEmpty())
         .forEach(this::release);
     launch(items.get(Item.Action.START));
-    var _ =
-        withoutRivals(
-            items.get(Item.Action.START).stream()
-                .filter(each -> each.status().phase() == UnitStatus.Phase.STOPPING)
-                .toList());
-    handOver(
+    List<Decision> restarts =
+        items.get(Item.Action.START).stream()
+            .filter(each -> each.status().phase() == UnitStatus.Phase.STOPPING)
+            .toList();
+    List<Decision> suspensions =
         items.get(Item.Action.SUSPEND).stream()
             .filter(each ->
                 each.status().phase() == UnitStatus.Phase.RUNNING || each.successor().isPresent())
-            .toList(),
-        withoutRivals(items.get(Item.Action.MOVE)));
+            .toList();
+    refuseIfRivalComesFirst(restarts);
+    refuseIfRivalComesFirst(items.get(Item.Action.MOVE));
+    handOver(
+        suspensions,
+        items.get(Item.Action.MOVE).stream()
+            .filter(each -> !outranked.contains(each.id()))
+            .toList());
     launch(items.get(Item.Action.WAIT).stream().filter(each -> each.item().getQueues()).toList());
     boolean hasReserved = !blocked.isEmpty() && preempt();
     blocked
         .values()
         .forEach(each -> refusals.add(each.start.id(), each.turn.reason().orElseThrow()));
-    // A start that has passed the reservation of a lower rank finds its room at the next try.
+    // A start that has passed the reservation of a lower rank finds its capacity at the next try.
     return refusals.result(plan, now, hasReserved && !blocked.isEmpty());
   }
 
@@ -110,7 +118,7 @@ final class PlanCommit {
     return item.getAction() == Item.Action.START || item.getQueues();
   }
 
-  /** Suspends a job that has only reserved its room so far. */
+  /** Suspends a job that has only reserved its capacity so far. */
   private void release(Decision suspension) {
     Reservation room = suspension.status().reservation();
     if (room != null
@@ -128,13 +136,9 @@ final class PlanCommit {
         CatalogView.of(engine.store().latest(), feed.cluster(), now), engine.chance());
   }
 
-  /**
-   * Refuses the jobs that would reserve free room which a rival is about to take, and returns the
-   * others.
-   */
-  private List<Decision> withoutRivals(List<Decision> leaving) {
+  /** Refuses the jobs that would reserve free capacity which a rival is about to take. */
+  private void refuseIfRivalComesFirst(List<Decision> leaving) {
     PolicyPlanner planner = planner();
-    List<Decision> others = new ArrayList<>();
     for (Decision each : leaving) {
       Turn turn =
           planner.next(
@@ -142,14 +146,12 @@ final class PlanCommit {
       if (turn.shortage() == Turn.Shortage.RIVAL) {
         blocked.remove(each.unit().owner());
         refusals.add(each.id(), turn.reason().orElseThrow());
-      } else {
-        others.add(each);
+        outranked.add(each.id());
       }
     }
-    return others;
   }
 
-  /** Starts the jobs for which room is free. */
+  /** Starts the jobs for which capacity is free. */
   private void launch(List<Decision> starts) {
     if (starts.isEmpty()) {
       return;
@@ -230,7 +232,7 @@ final class PlanCommit {
     return hasChanged;
   }
 
-  /** Returns the shapes that would take any room which rivals and ceilings leave them. */
+  /** Returns the shapes that would take any capacity which rivals and ceilings leave them. */
   Set<Shape> asked() {
     return blocked.values().stream()
         .filter(

@@ -17,6 +17,7 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.ReportReading;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskReport;
+import dev.ordinal.manager.model.TaskSetup;
 import dev.ordinal.manager.model.TaskStatus;
 import java.util.List;
 import java.util.Objects;
@@ -66,7 +67,18 @@ class JobReviewTest {
         null,
         null,
         Task.Progress.begun(
-            List.of(new Container("arn", id, "grade", TaskStatus.PENDING, null, null, List.of()))));
+            List.of(
+                new Container(
+                    "arn",
+                    id,
+                    "grade",
+                    TaskStatus.PENDING,
+                    null,
+                    null,
+                    List.of(),
+                    new Container.Spec(null, null, null, null, null),
+                    Container.Observed.NOTHING))),
+        TaskSetup.DEFAULT);
   }
 
   private void exit(Slice job, int number, int code) {

@@ -29,8 +29,7 @@ class ResolvedTaskTest {
               "2048"));
 
   private static Need need(TaskSettings settings) {
-    JobRequest wish =
-        new JobRequest("default", "grade", List.of(), 1, false, 0, "x", 0, 0, settings, null);
+    JobRequest wish = JobRequest.builder("default", "grade").share("x").settings(settings).build();
     return ResolvedTask.of(Samples.job("a", wish, 0), LARGE).need();
   }
 

@@ -21,10 +21,20 @@ final class Samples {
               new ContainerDefinition(
                   "grade", "any", 1, 1, null, List.of(), List.of(), null, null, null, List.of(),
                   List.of(), List.of(), null, null, null, null, null, null, null, null, null, null,
-                  null, null, null)),
+                  null, null, null, null, null, null, null, null, null, null, null, null, null,
+                  null, null, null, null, null, null)),
           List.of(),
           List.of(),
           List.of(),
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
           null,
           null,
           null,
@@ -38,7 +48,13 @@ final class Samples {
   }
 
   static JobRequest wish(int count, boolean gang, int priority, String share) {
-    return new JobRequest(
-        "default", GRADE.taskDefinitionArn(), List.of(), count, gang, priority, share, 1, 60);
+    return JobRequest.builder("default", GRADE.taskDefinitionArn())
+        .count(count)
+        .gang(gang)
+        .priority(priority)
+        .share(share)
+        .retries(1)
+        .deadlineSeconds(60)
+        .build();
   }
 }

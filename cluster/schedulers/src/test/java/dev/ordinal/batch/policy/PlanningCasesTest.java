@@ -34,7 +34,7 @@ class PlanningCasesTest {
     State message =
         ProtocolJson.readRequest(given.path("state").toString(), State.newBuilder()).build();
     SchedulerState state = new SchedulerState();
-    state.apply(State.newBuilder().setRevision(1).mergeFrom(message).build());
+    state.apply(message);
     state.planned(message.getRefusalsList());
     List<Job> jobs = jobs(state, given.path("order"));
     for (String call : texts(given.path("calls"))) {

@@ -9,6 +9,7 @@ import dev.ordinal.manager.model.PlacementConstraint;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskReport;
+import dev.ordinal.manager.model.TaskSetup;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.WaitWords;
@@ -54,13 +55,24 @@ class EnvironmentReviewTest {
         null,
         null,
         null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
         null);
   }
 
   private static ContainerDefinition container(int cpu) {
     return new ContainerDefinition(
         "logs", "any", cpu, 10, null, List.of(), List.of(), null, null, null, List.of(), List.of(),
-        List.of(), null, null, null, null, null, null, null, null, null, null, null, null, null);
+        List.of(), null, null, null, null, null, null, null, null, null, null, null, null, null,
+        null, null, null, null, null, null, null, null, null, null, null, null, null, null, null,
+        null);
   }
 
   private void instance(String id, boolean takesTasks, boolean connected, long cpu, String group) {
@@ -104,7 +116,8 @@ class EnvironmentReviewTest {
             new Moment(tasks.size()),
             null,
             null,
-            progress);
+            progress,
+            TaskSetup.DEFAULT);
     tasks.add(task);
     return task;
   }

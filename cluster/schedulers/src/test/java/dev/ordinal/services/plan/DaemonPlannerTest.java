@@ -9,6 +9,7 @@ import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Service.DeploymentConfiguration;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskReport;
+import dev.ordinal.manager.model.TaskSetup;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.scheduler.chain.Free;
@@ -94,7 +95,8 @@ class DaemonPlannerTest {
             null,
             status == TaskStatus.PENDING
                 ? begun
-                : begun.after(new TaskReport(status, null, List.of()), then)));
+                : begun.after(new TaskReport(status, null, List.of()), then),
+            TaskSetup.DEFAULT));
   }
 
   private ServicePlan plan(Service service) {
@@ -123,7 +125,16 @@ class DaemonPlannerTest {
             "a", true, agent, free, new TreeMap<>(Map.of("stack", "prod")), new TreeMap<>()));
     task("a", OLD, TaskStatus.RUNNING);
     Container container =
-        new Container("arn", "arn", "log", TaskStatus.PENDING, null, null, List.of());
+        new Container(
+            "arn",
+            "arn",
+            "log",
+            TaskStatus.PENDING,
+            null,
+            null,
+            List.of(),
+            new Container.Spec(null, null, null, null, null),
+            Container.Observed.NOTHING);
     Task.Progress running =
         Task.Progress.begun(List.of(container.withGpus(List.of(gpu))))
             .after(new TaskReport(TaskStatus.RUNNING, null, List.of()), new Moment(0));

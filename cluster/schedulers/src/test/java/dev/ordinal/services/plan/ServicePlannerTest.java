@@ -3,14 +3,17 @@ package dev.ordinal.services.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.manager.model.Container;
+import dev.ordinal.manager.model.EventSubject;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Service.DeploymentConfiguration;
+import dev.ordinal.manager.model.ServiceAction;
 import dev.ordinal.manager.model.ServiceRevision;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskReport;
+import dev.ordinal.manager.model.TaskSetup;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.scheduler.chain.Free;
@@ -89,14 +92,24 @@ class ServicePlannerTest {
             new Moment(NOW.millis() - 100 + tasks.size()),
             null,
             null,
-            progress);
+            progress,
+            TaskSetup.DEFAULT);
     tasks.add(task);
     return task;
   }
 
   private static Task.Progress running(Duration time) {
     Container container =
-        new Container("arn", "arn", "site", TaskStatus.PENDING, null, null, List.of());
+        new Container(
+            "arn",
+            "arn",
+            "site",
+            TaskStatus.PENDING,
+            null,
+            null,
+            List.of(),
+            new Container.Spec(null, null, null, null, null),
+            Container.Observed.NOTHING);
     return Task.Progress.begun(List.of(container))
         .after(
             new TaskReport(TaskStatus.RUNNING, null, List.of()),
@@ -504,14 +517,18 @@ class ServicePlannerTest {
   void aDeploymentOfAnOlderReleaseThatWasEverSteadyIsTheRollbackTarget() {
     Service first = service(1, 200, 100);
     Service steady =
-        first.telling("a", new Moment(1), Service.STEADY).telling("b", new Moment(2), "other");
+        first
+            .telling("a", new Moment(1), Service.STEADY, EventSubject.of(ServiceAction.STEADY))
+            .telling("b", new Moment(2), "other", EventSubject.of(ServiceAction.OTHER));
     Service twice = steady.deploying("site:3", new Moment(3)).deploying("site:4", new Moment(4));
     for (Service service : List.of(steady, twice)) {
       assertThat(ManagedService.of(service).rollbackTarget(_ -> true).map(ServiceRevision::id))
           .contains(newest(first));
     }
     Service never =
-        first.deploying("site:3", new Moment(3)).telling("a", new Moment(4), Service.STEADY);
+        first
+            .deploying("site:3", new Moment(3))
+            .telling("a", new Moment(4), Service.STEADY, EventSubject.of(ServiceAction.STEADY));
     assertThat(ManagedService.of(never).rollbackTarget(_ -> true)).isEmpty();
   }
 }

@@ -11,6 +11,7 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskReport;
+import dev.ordinal.manager.model.TaskSetup;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.manager.waiting.WaitReason;
@@ -129,6 +130,7 @@ class ServiceWaitsTest {
             NOW,
             null,
             null,
-            progress));
+            progress,
+            TaskSetup.DEFAULT));
   }
 }

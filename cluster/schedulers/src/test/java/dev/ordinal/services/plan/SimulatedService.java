@@ -11,6 +11,7 @@ import dev.ordinal.manager.model.ServiceSettings;
 import dev.ordinal.manager.model.Tags;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskReport;
+import dev.ordinal.manager.model.TaskSetup;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.scheduler.chain.Free;
@@ -51,7 +52,16 @@ final class SimulatedService {
 
   /** It never reports an exit code of 0. */
   private static final Container CONTAINER =
-      new Container("arn", "arn", "site", TaskStatus.PENDING, null, null, List.of());
+      new Container(
+          "arn",
+          "arn",
+          "site",
+          TaskStatus.PENDING,
+          null,
+          null,
+          List.of(),
+          new Container.Spec(null, null, null, null, null),
+          Container.Observed.NOTHING);
 
   private static final Duration HEALTHY_AFTER = Duration.ofSeconds(20);
 
@@ -305,7 +315,8 @@ final class SimulatedService {
               now(),
               null,
               null,
-              Task.Progress.begun(List.of(CONTAINER))));
+              Task.Progress.begun(List.of(CONTAINER)),
+              TaskSetup.DEFAULT));
     }
   }
 }

@@ -13,6 +13,7 @@ import dev.ordinal.manager.model.Service.LoadBalancer;
 import dev.ordinal.manager.model.Target;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskReport;
+import dev.ordinal.manager.model.TaskSetup;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.scheduler.chain.Free;
 import dev.ordinal.scheduler.chain.Instance;
@@ -66,7 +67,9 @@ class TrafficTest {
             status,
             null,
             null,
-            List.of(new NetworkBinding(address, 8080, 32_768, "tcp")));
+            List.of(new NetworkBinding(address, 8080, 32_768, "tcp")),
+            new Container.Spec(null, null, null, null, null),
+            Container.Observed.NOTHING);
     Task.Progress begun = Task.Progress.begun(List.of(container));
     return new Task(
         arn,
@@ -81,7 +84,8 @@ class TrafficTest {
         null,
         status == TaskStatus.PENDING
             ? begun
-            : begun.after(new TaskReport(status, null, List.of()), NOW));
+            : begun.after(new TaskReport(status, null, List.of()), NOW),
+        TaskSetup.DEFAULT);
   }
 
   private static Traffic traffic(Service service, List<Target> targets) {
@@ -201,7 +205,16 @@ class TrafficTest {
   private static Task bound(NetworkBinding... bindings) {
     Task task = task("a", TaskStatus.RUNNING, "10.0.0.1");
     Container container =
-        new Container("arn", "arn", "web", TaskStatus.RUNNING, null, null, List.of(bindings));
+        new Container(
+            "arn",
+            "arn",
+            "web",
+            TaskStatus.RUNNING,
+            null,
+            null,
+            List.of(bindings),
+            new Container.Spec(null, null, null, null, null),
+            Container.Observed.NOTHING);
     TaskReport running = new TaskReport(TaskStatus.RUNNING, null, List.of());
     return task.with(Task.Progress.begun(List.of(container)).after(running, NOW));
   }

@@ -1,7 +1,6 @@
 package dev.ordinal.batch.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.batch.JobChanges;
 import dev.ordinal.batch.JobDiagnosis;
@@ -9,9 +8,6 @@ import dev.ordinal.batch.Jobs;
 import dev.ordinal.batch.model.TaskSettings;
 import dev.ordinal.batch.policy.JobPlan;
 import dev.ordinal.batch.policy.SchedulerState;
-import dev.ordinal.manager.catalog.Documents;
-import dev.ordinal.manager.catalog.Keys;
-import dev.ordinal.manager.catalog.ManagerAddress;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.model.Moment;
@@ -192,21 +188,6 @@ class JobPolicyTest {
     assertThat(starts()).isEmpty();
     pass(6);
     assertThat(starts()).containsExactly("a");
-  }
-
-  @Test
-  void noJobGetsACustomSchedulerBesideAManagerThatWouldIgnoreIt() {
-    cluster
-        .store()
-        .update(draft ->
-            draft
-                .writes()
-                .put(
-                    Keys.MANAGERS.key("old"),
-                    Documents.write(
-                        new ManagerAddress("old", "http://old.invalid", "", true, true))));
-
-    assertThatThrownBy(() -> jobs.submit("a", OWN)).hasMessageContaining("release 0.5.0");
   }
 
   @Test

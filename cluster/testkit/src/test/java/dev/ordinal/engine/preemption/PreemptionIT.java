@@ -6,7 +6,6 @@ import dev.ordinal.batch.Jobs;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.kit.Policy;
 import dev.ordinal.kit.Wish;
-import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.testkit.Amounts;
@@ -17,7 +16,6 @@ import dev.ordinal.testkit.TaskBehavior;
 import dev.ordinal.testkit.junit.OrdinalTest;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -206,7 +204,7 @@ class PreemptionIT {
     cluster.shares().setQuota("capped", Amounts.NONE, new Amounts(256, 1_000, 0));
     all.job("low", "c256", 4, 0);
     all.job("capped", "c256", 4, 9);
-    JobRequest tried = new JobRequest("default", "c512", List.of(), 1, false, 5, "x", 0, 0);
+    JobRequest tried = JobRequest.builder("default", "c512").priority(5).share("x").build();
     Jobs jobs = new Jobs(cluster.store(), cluster::now);
     assertThat(jobs.tryOut("tried", tried).turn("tried").orElseThrow().room().victims()).hasSize(2);
     assertThat(all.victims()).hasSize(1);
@@ -243,22 +241,6 @@ class PreemptionIT {
     cluster.shares().setQuota("red", Amounts.NONE.withCpu(600), Amounts.UNLIMITED);
     all.job("red", "c512", 2, 0);
     assertThat(all.run("c256", URGENT)).isEmpty();
-  }
-
-  @Test
-  void besideAnOldManagerOnlyJobsPreemptEachOther() {
-    cluster.jobs().setPreemption(true);
-    cluster
-        .store()
-        .update(draft ->
-            draft.put(
-                new Shelf<>("managers", Object.class),
-                "old",
-                Map.of("id", "old", "url", "http://127.0.0.1:1")));
-    all.job("low", "c1024", 1, 0);
-    assertThat(all.run("c256", URGENT)).isEmpty();
-    all.job("urgent", "c1024", 1, 1);
-    assertThat(all.live("job:urgent")).hasSize(1);
   }
 
   @Test

@@ -6,9 +6,8 @@ import static dev.ordinal.engine.provisioning.Requests.tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.manager.api.EventLines;
-import dev.ordinal.manager.catalog.ChangeFollower;
-import dev.ordinal.manager.catalog.Changed;
-import dev.ordinal.manager.catalog.Shelf;
+import dev.ordinal.manager.catalog.Transition;
+import dev.ordinal.manager.catalog.TransitionFollower;
 import dev.ordinal.manager.inspect.Inspector;
 import dev.ordinal.manager.inspect.TaskSummary;
 import dev.ordinal.manager.model.EventFormat;
@@ -82,21 +81,6 @@ class ProvisioningApiTest {
             .formatted(cluster.instances().getFirst().id());
     assertThat(ecs.call("StartTask", start).path("failures")).hasSize(1);
     assertThat(ecs.waiting()).isEqualTo(4);
-  }
-
-  @Test
-  void nothingWaitsWhileAnOlderManagerIsListed() {
-    ecs.fill(256);
-    Shelf<Object> managers = new Shelf<>("managers", Object.class);
-    String row =
-        "{'id': 'old', 'url': 'http://old.invalid', 'publicKey': '', 'knowsSharing': true}";
-    cluster
-        .store()
-        .update(draft ->
-            draft.put(managers, "old", JsonMapper.shared().readTree(row.replace('\'', '"'))));
-    assertThat(ecs.run("c256", "").at("/failures/0/reason").asString()).isEqualTo("RESOURCE:CPU");
-    cluster.store().update(draft -> draft.delete(managers, "old"));
-    assertThat(field(ecs.run("c256", ""), "lastStatus")).containsExactly("PROVISIONING");
   }
 
   @Test
@@ -277,12 +261,12 @@ class ProvisioningApiTest {
   void eventsTellTheWaitAndItsEndWithRisingVersions() {
     List<JsonNode> events = new ArrayList<>();
     EventLines lines = new EventLines(EventFormat.CLOUDWATCH, cluster.realm());
-    ChangeFollower follower =
-        new ChangeFollower() {
+    TransitionFollower follower =
+        new TransitionFollower() {
           @Override
-          public void changed(Changed changed) {
+          public void committed(Transition transition) {
             lines
-                .of(changed, new Moment(0))
+                .of(transition.changed(), new Moment(0))
                 .forEach(line -> events.add(JsonMapper.shared().readTree(line).path("detail")));
           }
 

@@ -11,8 +11,6 @@ import dev.ordinal.engine.TaskRequests;
 import dev.ordinal.engine.queue.plan.WaitingWork;
 import dev.ordinal.engine.work.TaskOptions;
 import dev.ordinal.engine.work.TaskTemplate;
-import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.Premises;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Tag;
@@ -22,7 +20,6 @@ import dev.ordinal.manager.placement.PlacementRules;
 import dev.ordinal.testkit.Amounts;
 import dev.ordinal.testkit.InstanceSpec;
 import dev.ordinal.testkit.SimulatedCluster;
-import dev.ordinal.testkit.SimulatedInstance;
 import dev.ordinal.testkit.TaskBehavior;
 import dev.ordinal.testkit.junit.OrdinalTest;
 import java.time.Duration;
@@ -251,21 +248,5 @@ class ProvisioningQueueTest {
 
     assertThat(queue.forecast(new Moment(cluster.now().toEpochMilli()))).hasSize(60);
     assertThat(queue.backlog().head(true).work()).map(WaitingWork::tasks).containsExactly(30, 30);
-  }
-
-  @Test
-  void aTaskThatAnOlderManagerHasStartedLeavesTheQueue() {
-    SimulatedInstance instance = cluster.addInstance(InstanceSpec.of(256, 100));
-    String id = ecs.one("c512", "");
-    Catalog seen = cluster.catalog();
-    TaskDefinition definition = seen.usableDefinition("c256");
-    TaskTemplate tasks =
-        TaskTemplate.of("default", definition, PlacementRules.of("old", definition), null);
-    Launch launch =
-        new Engine(cluster.store(), cluster.realm()).launch(tasks, id, List.of(instance.id()));
-    assertThat(cluster.store().launch(seen, List.of(launch), true)).isTrue();
-    cluster.settle();
-    assertThat(ecs.waiting()).isZero();
-    assertThat(ecs.statuses(id)).containsExactly("RUNNING");
   }
 }

@@ -176,10 +176,10 @@ class FaultySchedulerTest {
   @Test
   void anOldLaunchThatTookTooLittleRunsOnlyIfItFits() {
     Task model = started("part");
-    launchAsOldRelease(model, "fits", 0);
+    launchUnchecked(model, "fits", 0);
     assertThat(shared.running()).hasSize(2);
     assertThat(free()).isEqualTo(100);
-    launchAsOldRelease(model, "excess", 0);
+    launchUnchecked(model, "excess", 0);
     assertNeverRuns("excess", "has no room");
     assertThat(free()).isEqualTo(100);
   }
@@ -188,20 +188,20 @@ class FaultySchedulerTest {
   void anOldLaunchIsHeldToCeilingsAndPauses() {
     Task model = started("part");
     shared.limit("default", 250);
-    launchAsOldRelease(model, "above", 250);
+    launchUnchecked(model, "above", 250);
     assertNeverRuns("above", "ceiling");
     shared.limit("default", 500);
     shared.cluster().shares().pause("run-task");
-    launchAsOldRelease(model, "paused", 250);
+    launchUnchecked(model, "paused", 250);
     assertNeverRuns("paused", "is paused");
     shared.cluster().shares().resume("run-task");
-    launchAsOldRelease(model, "within", 250);
+    launchUnchecked(model, "within", 250);
     assertThat(shared.running()).hasSize(2);
     assertThat(shared.used("default").cpu()).isEqualTo(500);
   }
 
   @Test
-  void managersRestoreAChargeThatAnOldProgramHasDropped() {
+  void managersRestoreAChargeThatAProgramHasDropped() {
     shared.limit("default", 500);
     Task task = started("part");
     cluster.always(
@@ -217,7 +217,7 @@ class FaultySchedulerTest {
     Key other = Keys.freeCpu(NAME, cluster.addInstance(InstanceSpec.of(600, 1_000)).id());
     shared.write(Operation.add(other, -1));
 
-    launchAsOldRelease(model, "fits", 0);
+    launchUnchecked(model, "fits", 0);
 
     assertThat(shared.running()).hasSize(2);
     assertThat(shared.audit()).singleElement().asString().contains(other.text());
@@ -228,8 +228,8 @@ class FaultySchedulerTest {
     Task model = started("part");
     cluster.instances().getFirst().powerOff();
     cluster.advanceUntil(() -> !cluster.catalog().isConnected(NAME, instance));
-    launchAsOldRelease(model, "fits", 0);
-    launchAsOldRelease(model, "excess", 0);
+    launchUnchecked(model, "fits", 0);
+    launchUnchecked(model, "excess", 0);
     assertThat(repair.repair()).isNotEmpty();
     assertThat(free()).isEqualTo(-150);
 
@@ -262,7 +262,7 @@ class FaultySchedulerTest {
     assertThat(shared.audit()).isEmpty();
   }
 
-  private void launchAsOldRelease(Task model, String id, int charged) {
+  private void launchUnchecked(Task model, String id, int charged) {
     Task task = SharedCluster.copy(model, id);
     shared.write(
         Operation.put(Keys.TASKS.key(NAME, id), Documents.write(task)),
@@ -276,7 +276,8 @@ class FaultySchedulerTest {
     return Operation.put(
         Charges.placedKey(task),
         Documents.write(
-            new Placed(task.group(), task.progress().lastStatus(), TaskStatus.RUNNING)));
+            new Placed(
+                task.group(), task.progress().lastStatus(), TaskStatus.RUNNING, null, null)));
   }
 
   private void assertNeverRuns(String id, String reason) {

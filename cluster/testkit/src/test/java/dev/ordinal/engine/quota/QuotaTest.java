@@ -1,16 +1,12 @@
 package dev.ordinal.engine.quota;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordinal.client.Operation;
-import dev.ordinal.client.Value;
 import dev.ordinal.engine.repair.CounterAudit;
 import dev.ordinal.engine.repair.CounterRepair;
 import dev.ordinal.kit.Wish;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Keys;
-import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.catalog.TaskIndex;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.share.Resources;
@@ -148,23 +144,6 @@ class QuotaTest {
           .taskBehavior(_ -> TaskBehavior.endless().unhealthyAfter(Duration.ofMinutes(2)));
       shared.serve("checked", 1, "a");
       shared.cluster().advanceUntil(() -> shared.cluster().tasks().size() == 2);
-    }
-  }
-
-  @Test
-  void anOldManagerKeepsNewRulesFromBeingSet() {
-    try (SharedCluster shared = SharedCluster.start(4_000)) {
-      assertThat(Sharing.isSupported(shared.cluster().catalog())).isTrue();
-      shared.write(
-          Operation.put(
-              Keys.MANAGERS.key("old"),
-              Value.of("{\"id\":\"old\",\"url\":\"http://old\",\"publicKey\":\"\"}")));
-      assertThat(Sharing.isSupported(shared.cluster().catalog())).isFalse();
-      assertThatThrownBy(() -> shared.limit("a", 1))
-          .hasMessageContaining("at old has release 0.3.0");
-      assertThatThrownBy(() -> shared.cluster().shares().setPreemption(true))
-          .hasMessageContaining("Upgrade");
-      shared.cluster().shares().setPreemption(false);
     }
   }
 

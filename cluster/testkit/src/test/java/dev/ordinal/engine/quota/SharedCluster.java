@@ -12,6 +12,7 @@ import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskSetup;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Need;
@@ -118,7 +119,9 @@ record SharedCluster(SimulatedCluster cluster) implements AutoCloseable {
                     TaskStatus.PENDING,
                     null,
                     null,
-                    List.of()))
+                    List.of(),
+                    new Container.Spec(null, null, null, null, null),
+                    Container.Observed.NOTHING))
             .toList();
     return new Task(
         model.taskArn().replace(model.id(), id),
@@ -131,7 +134,8 @@ record SharedCluster(SimulatedCluster cluster) implements AutoCloseable {
         model.createdAt(),
         model.cpu(),
         model.memory(),
-        Task.Progress.begun(containers));
+        Task.Progress.begun(containers),
+        TaskSetup.DEFAULT);
   }
 
   boolean launch(Catalog seen, Task task, int cpu) {

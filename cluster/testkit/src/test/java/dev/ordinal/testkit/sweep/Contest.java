@@ -238,7 +238,12 @@ public final class Contest {
   }
 
   private static JobRequest job(String family, int count, boolean isGang, String share) {
-    return new JobRequest(CLUSTER, family, List.of(), count, isGang, 0, share, RETRIES, 0);
+    return JobRequest.builder(CLUSTER, family)
+        .count(count)
+        .gang(isGang)
+        .share(share)
+        .retries(RETRIES)
+        .build();
   }
 
   private Job submit(JobRequest request) {

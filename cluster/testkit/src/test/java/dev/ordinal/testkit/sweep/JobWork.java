@@ -70,16 +70,13 @@ final class JobWork implements Work {
     boolean isGang = random.nextInt(3) == 0;
     jobs.submit(
         (isGang ? GANG : "array") + submitted++,
-        new JobRequest(
-            cluster.name(),
-            random.nextInt(3) == 0 ? "train" : "crunch",
-            List.of(),
-            isGang ? GANG_SIZE : random.nextInt(1, 7),
-            isGang,
-            random.nextInt(3),
-            "team" + random.nextInt(2),
-            RETRIES,
-            0));
+        JobRequest.builder(cluster.name(), random.nextInt(3) == 0 ? "train" : "crunch")
+            .count(isGang ? GANG_SIZE : random.nextInt(1, 7))
+            .gang(isGang)
+            .priority(random.nextInt(3))
+            .share("team" + random.nextInt(2))
+            .retries(RETRIES)
+            .build());
   }
 
   @Override

@@ -398,7 +398,7 @@ class DefinitionPlacementIT {
                 .<List<Content>>transact(view ->
                     view.scan(KeyRange.prefix("ecs/gpus/shares/")).map(Row::content).toList())
                 .value())
-        .as("the idle counter is gone, so that schedulers of 0.3.0 can take that GPU")
+        .as("the idle counter is gone")
         .hasSize(2)
         .contains(new Counter(600, 0, 1_000));
   }

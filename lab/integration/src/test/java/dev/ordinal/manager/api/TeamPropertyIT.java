@@ -9,19 +9,15 @@ import dev.ordinal.client.Key;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.CommonNames;
-import dev.ordinal.manager.catalog.ManagerAddress;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.catalog.VolumeRows;
-import dev.ordinal.manager.model.ClusterLevel;
-import dev.ordinal.manager.model.Confinement;
+import dev.ordinal.manager.migration.Migration;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.network.Listed;
 import dev.ordinal.manager.program.StoredRights;
-import dev.ordinal.manager.timers.VersionRecorder;
-import dev.ordinal.manager.timers.VolumeSurvey;
-import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -212,39 +208,11 @@ class TeamPropertyIT {
     assertThat(cluster.call("admin", "RunTask", run)).contains("call the volume team.vision.cache");
     assertThat(cluster.call("admin", "cluster volume", "cache --team vision")).contains("--force");
 
-    new VolumeSurvey(cluster.store()).run();
-    assertThat(VolumeRows.of(cluster.store().latest(), "default", "cache").users())
+    cluster.store().update(draft -> draft.deleteAll(new Shelf<>("migration", Object.class)));
+    new Migration(cluster.store().client(), Duration.ofDays(1)).beforeStart();
+    assertThat(VolumeRows.of(cluster.store().current(), "default", "cache").users())
         .containsExactly("vision");
     ok("vision", "RunTask", run);
-  }
-
-  @Test
-  void anOldManagerThatIsDownGatesNewUseUntilItIsRemoved() throws Exception {
-    ok("vision", "CreateService", service("kept", "common", 0));
-    Shelf<ManagerAddress> running = new Shelf<>("managers", ManagerAddress.class);
-    cluster
-        .store()
-        .update(draft ->
-            draft.put(
-                running, "old", new ManagerAddress("old", "http://old.invalid:1", "", true, true)));
-    new VersionRecorder(cluster.store(), URI.create("http://new.invalid:1"), true).run();
-    assertThat(cluster.call("admin", "cluster versions", "--remove old.invalid:1"))
-        .contains("still runs");
-    cluster.store().update(draft -> draft.delete(running, "old"));
-
-    assertThat(
-            List.of(
-                cluster.call("vision", "batch submit", "gated common"),
-                cluster.call("vision", "servicediscovery:CreateHttpNamespace", "'Name':'vision-y'"),
-                cluster.call("admin", "cluster volume", "any --team vision"),
-                cluster.call("admin", "cluster file-system", "any --path /mnt")))
-        .allMatch(answer -> answer.contains("old.invalid:1 has release 0.5.0"));
-    ok("vision", "UpdateService", "'service':'kept','desiredCount':1");
-    Task _ = awaitTask("service:kept", Task::isRunning);
-
-    assertThat(ok("admin", "cluster versions", "--remove old.invalid:1"))
-        .contains("feature level " + ClusterLevel.OWN.number());
-    ok("vision", "batch submit", "gated common");
   }
 
   @Test
@@ -263,22 +231,6 @@ class TeamPropertyIT {
         .singleElement()
         .asString()
         .contains("ann also has --write ecs/", "ordinal access revoke rows --from ann");
-  }
-
-  /** An old job scheduler passes the variable on, and sets no tag. */
-  @Test
-  void aTaskThatLacksTheLimitsOfItsJobDoesNotStart() throws Exception {
-    ok(
-        "admin",
-        "RunTask",
-        """
-        'taskDefinition':'common','group':'stripped','overrides':{'containerOverrides':[
-        {'name':'c','environment':[{'name':'%s','value':'vision'}]}]}
-        """
-            .formatted(Confinement.VARIABLE));
-    Task task = awaitTask("stripped", each -> each.progress().isStopped());
-    assertThat(task.toString()).contains("without the limits of its team");
-    assertThat(task.progress().startedAt()).isNull();
   }
 
   @Test

@@ -91,7 +91,9 @@ final class TwoTeams implements AutoCloseable {
                 secrets,
                 100,
                 Duration.ofDays(1),
-                Optional.of(key)),
+                Optional.of(key),
+                Optional.empty(),
+                Optional.empty()),
             new SecureRandom());
     server = core.handlers().listen(any);
     url = URI.create("http://127.0.0.1:" + server.port());

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,6 @@ class CatalogIndexIT {
   }
 
   @Test
-  @SuppressWarnings("deprecation") // Programs of release 0.3.0 read the past this way.
   void thePresentThePastAndAFreshLoadAgreeWithTheRows() {
     RandomChanges changes = new RandomChanges(api, 39);
     List<Catalog> history = new ArrayList<>();
@@ -51,13 +51,9 @@ class CatalogIndexIT {
       history.add(api.store().current());
       assertSame(history.getLast(), plain(history.getLast()));
     }
-    Catalog near = history.getLast();
     for (int step : List.of(60, 20, 45, 2)) {
-      near = api.store().move(near, history.get(step).order()).catalog();
-      assertSame(near, history.get(step));
+      assertSame(api.store().at(history.get(step).order()), history.get(step));
     }
-    CatalogHistory<Task> past = api.store().history(new TaskSummarizer<>(Versioned::value), 0);
-    assertSame(past.at(history.get(20).order(), history.getLast()).orElseThrow(), history.get(20));
     try (ClusterStore fresh = new ClusterStore(api.client())) {
       assertSame(fresh.current(), history.getLast());
     }
@@ -72,7 +68,8 @@ class CatalogIndexIT {
     assertThat(indexed.instanceStates(CLUSTER)).isEqualTo(expected.instanceStates(CLUSTER));
     assertThat(indexed.forPlacement(CLUSTER)).isEqualTo(expected.forPlacement(CLUSTER));
     assertThat(indexed.roster(CLUSTER)).isEqualTo(expected.roster(CLUSTER));
-    var byGroup = expected.tasksByGroup(CLUSTER);
+    var byGroup =
+        expected.tasks(CLUSTER).map(Versioned::value).collect(Collectors.groupingBy(Task::group));
     assertThat(indexed.groups(CLUSTER)).containsExactlyInAnyOrderElementsOf(byGroup.keySet());
     byGroup.forEach((group, tasks) -> {
       List<Task> live = tasks.stream().filter(task -> !task.progress().isStopped()).toList();

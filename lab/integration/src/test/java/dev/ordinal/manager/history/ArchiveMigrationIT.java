@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.client.Key;
-import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Outcome;
@@ -30,14 +29,12 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.UUID;
-import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A manager starts on the stopped tasks that release 0.4.0 has left. */
+/** A manager starts on the stopped tasks of a store that had no archive. */
 @Tag("history")
 class ArchiveMigrationIT {
   private static final int COPIES = 21_000;
@@ -64,7 +61,12 @@ class ArchiveMigrationIT {
                     Value.of(old.replace(Keys.last(row.key()), id))));
         assertThat(client.commit(copies.build())).isInstanceOf(Outcome.Committed.class);
       }
-      try (Manager second = startWhileAnOldManagerIsListed(first, client);
+      assertThat(
+              client
+                  .commit(Transaction.blind().delete(Key.of("ecs/migration/last")).build())
+                  .isCommitted())
+          .isTrue();
+      try (Manager second = first.another();
           ClusterStore store = new ClusterStore(client)) {
         assertThat(store.current().tasks("default").count()).isEqualTo(1_000);
         assertThat(new ArchiveViews(store.latest(), "default").tasks("family:short", 500).items())
@@ -84,23 +86,6 @@ class ArchiveMigrationIT {
         assertThat(cluster("usage", "--format=json", "--by=day", manager)).contains("21001");
       }
     }
-  }
-
-  /** The row of the old one goes while the new one waits, as it does at the end of its lease. */
-  private static Manager startWhileAnOldManagerIsListed(TestManager first, OrdinalClient client)
-      throws Exception {
-    Key old = Keys.MANAGERS.key("old");
-    String row = "{'id': 'old', 'url': 'http://old.invalid', 'publicKey': ''}".replace('\'', '"');
-    client.commit(Transaction.blind().put(old, Value.of(row)).build());
-    FutureTask<Manager> start = new FutureTask<>(first::another);
-    Thread starting = Thread.ofPlatform().start(start);
-    await()
-        .until(() ->
-            start.isDone()
-                || Stream.of(starting.getStackTrace())
-                    .anyMatch(frame -> frame.getMethodName().equals("sleep")));
-    client.commit(Transaction.blind().deleteRange(KeyRange.prefix(old)).build());
-    return start.get();
   }
 
   private static String id(int number) {

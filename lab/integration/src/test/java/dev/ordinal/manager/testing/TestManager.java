@@ -64,7 +64,9 @@ public final class TestManager implements AutoCloseable {
             secrets,
             Manager.Settings.INSTANCES_MAX,
             Manager.Settings.STOPPED_KEPT,
-            Optional.of(secretKey)));
+            Optional.of(secretKey),
+            Optional.empty(),
+            Optional.empty()));
   }
 
   /** Starts an agent whose containers run until they are stopped, and waits for its connection. */

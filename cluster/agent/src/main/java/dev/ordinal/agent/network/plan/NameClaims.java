@@ -103,7 +103,7 @@ final class NameClaims {
   private boolean isOfGuest(String resolver, Listed.Alias alias) {
     String host = Objects.requireNonNull(resolvers.get(resolver)).host();
     List<Listed.Claim> claims = byName.get(alias.id());
-    // The address of an alias outlasts its service. Managers of 0.6.0 send no claims.
+    // The address of an alias outlasts its service.
     return !byService.isEmpty()
         && claims.stream()
             .allMatch(claim ->

@@ -55,7 +55,7 @@ export function SharesPage({ cluster, params, pulse }) {
     h(Heading, { title: 'Shares', about: `Who uses the cluster “${cluster}”. Use above a guarantee is borrowed.` }),
     h(ClusterTime, { cluster, params, pulse }),
     loaded(view, (report) => [
-      !report.supported && notice('warn', 'A manager is too old', 'Preemption across schedulers begins when all managers are upgraded.'),
+      !report.supported && notice('warn', 'A manager is too old', prose('`./ordinal cluster versions` names it.')),
       report.paused.map((name) =>
         notice('warn', `The scheduler ${name} is paused`, prose(`Resume it with \`./ordinal cluster resume ${name}\`.`))),
       report.shares.length > 0

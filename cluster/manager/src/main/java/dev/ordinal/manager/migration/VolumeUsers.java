@@ -1,17 +1,15 @@
-package dev.ordinal.manager.timers;
+package dev.ordinal.manager.migration;
 
 import com.google.common.collect.Streams;
 import dev.ordinal.batch.Schedules;
 import dev.ordinal.batch.model.Schedule;
 import dev.ordinal.manager.access.VolumeUse;
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Clusters;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.Versioned;
-import dev.ordinal.manager.catalog.Versions;
 import dev.ordinal.manager.catalog.VolumeRows;
 import dev.ordinal.manager.model.Cluster;
-import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.ResourceName;
 import dev.ordinal.manager.model.Service;
@@ -19,23 +17,12 @@ import dev.ordinal.manager.model.Task;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Records the shared volumes of stored services, schedules and tasks. Managers up to 0.6.0 record
- * none, so it repeats until they are gone.
- */
-public final class VolumeSurvey implements Runnable {
-  private final ClusterStore store;
-  private boolean isDone;
+/** Finds the users of shared volumes in the work that releases up to 0.6.0 stored. */
+final class VolumeUsers {
+  private VolumeUsers() {}
 
-  public VolumeSurvey(ClusterStore store) {
-    this.store = store;
-  }
-
-  @Override
-  public void run() {
-    if (isDone) {
-      return;
-    }
+  /** Records the volumes of stored services, schedules and tasks. */
+  static void record(Clusters store) {
     Catalog seen = store.current();
     if (seen.definitions().anyMatch(each -> !VolumeUse.volumesOf(each).isEmpty())) {
       seen.clusters().stream()
@@ -44,7 +31,6 @@ public final class VolumeSurvey implements Runnable {
           .forEach(cluster ->
               uses(seen, cluster).distinct().forEach(use -> VolumeRows.note(store, cluster, use)));
     }
-    isDone = Versions.allow(seen, ClusterLevel.V0_7);
   }
 
   private static Stream<VolumeUse> uses(Catalog seen, String cluster) {
