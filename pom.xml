@@ -587,7 +587,6 @@
         <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
       </dependency>
-      <!-- Two of docker-java's libraries want different ones. -->
       <dependency>
         <groupId>commons-io</groupId>
         <artifactId>commons-io</artifactId>

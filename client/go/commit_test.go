@@ -75,13 +75,16 @@ func TestCallsCarryThePresentTokenOfAProfileAndTheAnnouncedHistory(t *testing.T)
 	check(errors.Join(os.Mkdir(profile, 0o700), os.WriteFile(filepath.Join(profile, "env"), []byte(script), 0o600)))
 	client := must(ordinal.New(ordinal.WithProfile(profile), ordinal.WithTimeout(patience), ordinal.WithFirstAttempt(patience)))
 	defer client.Close()
-	for _, token := range []string{"first\n", "second"} {
+	for _, token := range []string{"\ufefffirst\r\n", "\xff\xfes\x00e\x00c\x00o\x00n\x00d\x00"} {
 		check(os.WriteFile(filepath.Join(profile, "token"), []byte(token), 0o600))
 		must(client.Delete(t.Context(), "k"))
 	}
 	equal(t, replica.headers[1].Get("authorization"), []string{"Bearer first"})
 	equal(t, replica.headers[2].Get("authorization"), []string{"Bearer second"})
 	equal(t, replica.headers[0].Get("ordinal-history"), []string{"recovered"})
+
+	check(os.WriteFile(filepath.Join(profile, "token"), []byte("n\x00o\x00"), 0o600))
+	equal(t, strings.Contains(errorOf(client.Delete(t.Context(), "k")).Error(), "save the file as UTF-8"), true)
 }
 
 func TestATokenLeavesTheMachineOnlyWithTLS(t *testing.T) {

@@ -1,12 +1,17 @@
 package ordinal
 
 import (
+	"bytes"
 	"cmp"
 	"crypto/tls"
 	"crypto/x509"
+	"fmt"
 	"net"
 	"os"
 	"strings"
+
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
 // TLSFiles names the PEM files of a client. One file may hold everything, as those of "ordinal cert" do.
@@ -33,7 +38,7 @@ func (f TLSFiles) load() (*tls.Config, error) {
 	case "system":
 		config.RootCAs = nil
 	default:
-		authorities, err := os.ReadFile(f.CA)
+		authorities, err := readText(f.CA)
 		if err != nil {
 			return nil, denied("%v; name the PEM file of the store's certificate authority", err)
 		}
@@ -47,7 +52,15 @@ func (f TLSFiles) load() (*tls.Config, error) {
 
 // loadIdentity sets the client's certificate, and trusts the rest of its chain.
 func (f TLSFiles) loadIdentity(config *tls.Config) error {
-	identity, err := tls.LoadX509KeyPair(f.Cert, cmp.Or(f.Key, f.Cert))
+	chain, err := readText(f.Cert)
+	if err != nil {
+		return err
+	}
+	key, err := readText(cmp.Or(f.Key, f.Cert))
+	if err != nil {
+		return err
+	}
+	identity, err := tls.X509KeyPair(chain, key)
 	if err != nil {
 		return err
 	}
@@ -67,9 +80,22 @@ func (f TLSFiles) loadIdentity(config *tls.Config) error {
 // tokenIn reads the file for each request, so a renewed token takes effect at once.
 func tokenIn(file string) func() (string, error) {
 	return func() (string, error) {
-		token, err := os.ReadFile(file)
+		token, err := readText(file)
 		return strings.TrimSpace(string(token)), err
 	}
+}
+
+// readText returns a file in UTF-8. A byte order mark may name another encoding.
+func readText(file string) ([]byte, error) {
+	saved, err := os.ReadFile(file)
+	if err != nil {
+		return nil, err
+	}
+	text, _, err := transform.Bytes(unicode.BOMOverride(transform.Nop), saved)
+	if err != nil || bytes.IndexByte(text, 0) >= 0 {
+		return nil, fmt.Errorf("%s is not text in UTF-8, or in UTF-16 with a byte order mark; save the file as UTF-8", file)
+	}
+	return text, nil
 }
 
 func isLoopback(address string) bool {

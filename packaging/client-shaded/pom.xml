@@ -90,6 +90,10 @@
                   <pattern>com.google</pattern>
                   <shadedPattern>${hidden}.com.google</shadedPattern>
                 </relocation>
+                <relocation>
+                  <pattern>org.apache.commons</pattern>
+                  <shadedPattern>${hidden}.org.apache.commons</shadedPattern>
+                </relocation>
               </relocations>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>

@@ -18,6 +18,10 @@
       <artifactId>ordinal-client</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-common</artifactId>
+    </dependency>
+    <dependency>
       <groupId>de.siegmar</groupId>
       <artifactId>fastcsv</artifactId>
     </dependency>

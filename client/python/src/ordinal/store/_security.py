@@ -36,7 +36,7 @@ def tls_of(variables: Mapping[str, str]) -> Tls | None:
 def token_of(variables: Mapping[str, str]) -> Callable[[], str] | None:
     """The file is read for each call, so a renewed token takes effect at once."""
     file = variables.get("ORDINAL_TOKEN_FILE")
-    return (lambda: _read(file).decode().strip()) if file else None
+    return (lambda: _read(file).strip()) if file else None
 
 
 def is_loopback(address: str) -> bool:
@@ -55,14 +55,17 @@ def credentials(tls: Tls) -> Any:
 
 
 def _blocks(file: str | Path, kind: str) -> list[bytes]:
-    blocks = re.findall(f"-----BEGIN [A-Z ]*{kind}-----.*?{kind}-----".encode(), _read(file), re.DOTALL)
+    blocks = re.findall(f"-----BEGIN [A-Z ]*{kind}-----.*?{kind}-----", _read(file), re.DOTALL)
     if not blocks:
         raise DeniedError(f"{file} has no {kind.lower()}; name a PEM file that has one")
-    return blocks
+    return [block.encode() for block in blocks]
 
 
-def _read(file: str | Path) -> bytes:
+def _read(file: str | Path) -> str:
     try:
-        return Path(file).read_bytes()
+        text = Path(file).read_text(encoding="utf-8-sig", errors="replace")
     except OSError as error:
         raise DeniedError(f"cannot read {file}: {error.strerror}; correct the client's certificate or token") from error
+    if "\0" in text:
+        raise DeniedError(f"{file} is binary or UTF-16; save it as text in UTF-8")
+    return text

@@ -1,5 +1,6 @@
 package dev.ordinal.terminal;
 
+import dev.ordinal.common.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

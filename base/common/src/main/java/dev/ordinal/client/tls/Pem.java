@@ -1,10 +1,9 @@
 package dev.ordinal.client.tls;
 
+import dev.ordinal.common.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.io.IOUtils;
 
 /**
  * The text of a PEM file, whatever editor saved it: line ends, byte order marks and words between
@@ -27,7 +27,6 @@ import java.util.stream.Stream;
  */
 public record Pem(Path file, String text) {
   private static final int BYTES_MAX = 4 << 20;
-  private static final int MARK_MIN = 0xFE;
 
   private static final Pattern BLOCK =
       Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \\1-----", Pattern.DOTALL);
@@ -45,7 +44,7 @@ public record Pem(Path file, String text) {
         throw new IllegalArgumentException(
             "%s is no PEM file: it has more than %d bytes".formatted(file, BYTES_MAX));
       }
-      return new Pem(file, new String(bytes, charset(bytes)));
+      return new Pem(file, IOUtils.toString(TextFile.reader(new ByteArrayInputStream(bytes))));
     } catch (NoSuchFileException e) {
       throw new IllegalArgumentException("there is no file " + file, e);
     } catch (AccessDeniedException e) {
@@ -53,13 +52,6 @@ public record Pem(Path file, String text) {
     } catch (IOException e) {
       throw new IllegalArgumentException("cannot read %s: %s".formatted(file, e.getMessage()), e);
     }
-  }
-
-  /** Some editors and shells of Windows save text as UTF-16, which begins with a mark. */
-  private static Charset charset(byte[] bytes) {
-    boolean marked =
-        bytes.length > 1 && (bytes[0] & 0xFF) >= MARK_MIN && (bytes[1] & 0xFF) >= MARK_MIN;
-    return marked ? StandardCharsets.UTF_16 : StandardCharsets.ISO_8859_1;
   }
 
   /**
@@ -71,7 +63,8 @@ public record Pem(Path file, String text) {
     List<X509Certificate> found = blocks("CERTIFICATE").map(this::certificate).toList();
     if (found.isEmpty()) {
       throw new IllegalArgumentException(
-          "%s has no certificate: there is no line '-----BEGIN CERTIFICATE-----'".formatted(file));
+          "%s has no certificate: there is no line '-----BEGIN CERTIFICATE-----'%s"
+              .formatted(file, encodingHint()));
     }
     return found;
   }
@@ -117,7 +110,8 @@ public record Pem(Path file, String text) {
             .findFirst()
             .orElseThrow(() ->
                 new IllegalArgumentException(
-                    "%s has no private key; name its file with tls-key".formatted(file)));
+                    "%s has no private key; name its file with tls-key%s"
+                        .formatted(file, encodingHint())));
     if (key.label().startsWith("ENCRYPTED") || key.content().contains(",ENCRYPTED")) {
       throw new IllegalArgumentException(
           ("the private key in %s has a password: it is encrypted; 'openssl pkey -in %s -out NEW'"
@@ -136,6 +130,10 @@ public record Pem(Path file, String text) {
             ("the '%s' in %s is damaged or not supported: use RSA, Ed25519, Ed448, or EC with the"
                     + " named curve P-256, P-384 or P-521")
                 .formatted(key.label(), file)));
+  }
+
+  private String encodingHint() {
+    return text.contains(TextFile.NOT_TEXT) ? " (it is not text; save it as PEM in UTF-8)" : "";
   }
 
   private byte[] curve() {

@@ -2,8 +2,8 @@ package dev.ordinal.backup.destination;
 
 import dev.ordinal.backup.error.BackupException;
 import dev.ordinal.backup.error.BackupException.Kind;
+import dev.ordinal.common.TextFile;
 import dev.ordinal.terminal.Complaint;
-import dev.ordinal.terminal.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;

@@ -33,8 +33,8 @@ import tools.jackson.databind.JsonNode;
 
 /** Reads the JSON lines that {@code export} writes. */
 public final class RowLines {
-  /** The largest value, with every byte escaped as six characters of UTF-16, and its key. */
-  private static final int LINE_BYTES_MAX = 13 << 20;
+  /** The largest value, with every byte escaped as six characters, fits with its key. */
+  private static final int LINE_CHARACTERS_MAX = 13 << 20;
 
   /** Reading stops after this many, so that endless wrong input is refused. */
   private static final int INVALID_LINES_MAX = 100;
@@ -99,7 +99,7 @@ public final class RowLines {
   public static void read(
       String name, InputStream in, UnaryOperator<byte[]> rename, Consumer<Line> each)
       throws IOException {
-    TextLines lines = new TextLines(in, LINE_BYTES_MAX);
+    TextLines lines = new TextLines(in, LINE_CHARACTERS_MAX);
     List<String> problems = new ArrayList<>();
     Consumer<String> report =
         problem ->

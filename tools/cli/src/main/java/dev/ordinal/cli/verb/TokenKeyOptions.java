@@ -1,7 +1,7 @@
 package dev.ordinal.cli.verb;
 
 import dev.ordinal.client.AccessRule;
-import dev.ordinal.terminal.TextFile;
+import dev.ordinal.common.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

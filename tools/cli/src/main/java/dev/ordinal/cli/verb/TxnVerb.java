@@ -7,7 +7,7 @@ import dev.ordinal.cli.txn.TransactionFile;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.client.Transaction;
-import dev.ordinal.terminal.TextFile;
+import dev.ordinal.common.TextFile;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;

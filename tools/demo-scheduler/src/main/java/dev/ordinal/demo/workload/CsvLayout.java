@@ -5,7 +5,6 @@ import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
 import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,15 +30,15 @@ record CsvLayout(
   private static final String DECLARATION = "sep=";
 
   /**
-   * The layout in which a line of {@code bytes} has all {@code required} columns.
+   * The layout in which a line of {@code text} has all {@code required} columns.
    *
    * @param name what to call the file in messages
    */
-  static CsvLayout find(String name, byte[] bytes, List<String> required) throws IOException {
-    char[] separators = separators(bytes);
+  static CsvLayout find(String name, String text, List<String> required) throws IOException {
+    char[] separators = separators(text);
     CsvLayout best = new CsvLayout(separators[0], 1, List.of(), Map.of());
     for (char separator : separators) {
-      for (CsvLayout candidate : candidates(separator, bytes)) {
+      for (CsvLayout candidate : candidates(separator, text)) {
         if (candidate.known(required) > best.known(required) || best.header.isEmpty()) {
           best = candidate;
         }
@@ -50,14 +49,13 @@ record CsvLayout(
   }
 
   /** All rows, the header, a title and comments included. */
-  static CsvReader<CsvRecord> records(char separator, byte[] bytes) {
+  static CsvReader<CsvRecord> records(char separator, String text) {
     return CsvReader.builder()
         .fieldSeparator(separator)
         .commentStrategy(CommentStrategy.READ)
         .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
         .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
-        .detectBomHeader(true)
-        .ofCsvRecord(new ByteArrayInputStream(bytes));
+        .ofCsvRecord(text);
   }
 
   /** {@code CPU Milli} and {@code cpu_milli} are the same column. */
@@ -65,9 +63,9 @@ record CsvLayout(
     return CsvRow.trimmed(column).toLowerCase(Locale.ROOT).replaceAll("[\\s\\u00a0-]+", "_");
   }
 
-  private static char[] separators(byte[] bytes) throws IOException {
+  private static char[] separators(String text) throws IOException {
     for (char separator : SEPARATORS) {
-      try (CsvReader<CsvRecord> records = records(separator, bytes)) {
+      try (CsvReader<CsvRecord> records = records(separator, text)) {
         String first =
             records.stream()
                 .filter(row -> !row.isComment())
@@ -87,9 +85,9 @@ record CsvLayout(
     return SEPARATORS;
   }
 
-  private static List<CsvLayout> candidates(char separator, byte[] bytes) throws IOException {
+  private static List<CsvLayout> candidates(char separator, String text) throws IOException {
     List<CsvLayout> candidates = new ArrayList<>();
-    try (CsvReader<CsvRecord> records = records(separator, bytes)) {
+    try (CsvReader<CsvRecord> records = records(separator, text)) {
       records.stream()
           .filter(row -> !row.isComment())
           .limit(HEAD_ROWS)

@@ -32,20 +32,7 @@ public final class CsvRow {
                       layout.separator() == '\t' ? "a tab" : layout.separator())
               + " in double quotes");
     }
-    CsvRow row = new CsvRow(table, layout, fields);
-    row.requireText();
-    return row;
-  }
-
-  /** Bytes in another encoding are read as this character. */
-  private void requireText() throws MalformedCsvException {
-    for (String field : fields.getFields()) {
-      if (field.indexOf('\uFFFD') >= 0) {
-        throw new MalformedCsvException(
-            "%s line %d: '%s' is not UTF-8; save the file as CSV UTF-8"
-                .formatted(table, line(), field));
-      }
-    }
+    return new CsvRow(table, layout, fields);
   }
 
   static boolean isBlank(CsvRecord fields) {

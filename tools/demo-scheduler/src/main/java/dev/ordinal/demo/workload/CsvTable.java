@@ -3,6 +3,7 @@ package dev.ordinal.demo.workload;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
+import dev.ordinal.common.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -49,9 +50,10 @@ public final class CsvTable {
    */
   public static <T> List<T> read(
       String name, byte[] bytes, List<String> required, RowReader<T> rowReader) throws IOException {
-    CsvLayout layout = CsvLayout.find(name, bytes, required);
+    String text = text(name, bytes);
+    CsvLayout layout = CsvLayout.find(name, text, required);
     List<T> rows = new ArrayList<>();
-    try (CsvReader<CsvRecord> records = CsvLayout.records(layout.separator(), bytes)) {
+    try (CsvReader<CsvRecord> records = CsvLayout.records(layout.separator(), text)) {
       CsvRecord last = null;
       for (CsvRecord fields : records) {
         last = fields;
@@ -62,7 +64,7 @@ public final class CsvTable {
           rows.add(rowReader.read(CsvRow.of(name, layout, fields)));
         }
       }
-      requireClosed(name, last, bytes);
+      requireClosed(name, last, text);
     } catch (CsvParseException e) {
       throw new MalformedCsvException("%s: %s".formatted(name, e.getMessage()));
     }
@@ -70,6 +72,14 @@ public final class CsvTable {
       throw noRows(name, required);
     }
     return rows;
+  }
+
+  private static String text(String name, byte[] bytes) throws MalformedCsvException {
+    try {
+      return TextFile.decode(name, bytes);
+    } catch (IOException notText) {
+      throw new MalformedCsvException(String.valueOf(notText.getMessage()));
+    }
   }
 
   /** Names such as {@code #1} and {@code #2} would make their rows comments. */
@@ -88,14 +98,10 @@ public final class CsvTable {
   }
 
   /** Detects an unclosed quote, which would swallow all later rows. */
-  private static void requireClosed(String name, @Nullable CsvRecord last, byte[] bytes)
+  private static void requireClosed(String name, @Nullable CsvRecord last, String text)
       throws MalformedCsvException {
-    int end = bytes.length - 1;
-    while (end > 0 && (bytes[end] & 0xFF) <= ' ') {
-      end--;
-    }
     if (last != null
-        && bytes[end] != '"'
+        && !text.trim().endsWith("\"")
         && last.getField(last.getFieldCount() - 1).indexOf('\n') >= 0) {
       throw new MalformedCsvException(
           "%s line %d: a quote is not closed".formatted(name, last.getStartingLineNumber()));

@@ -87,7 +87,7 @@ class CsvTableTest {
     assertThatThrownBy(() -> read(CLEAN.getBytes(Charset.forName("windows-1252"))))
         .isInstanceOf(MalformedCsvException.class)
         .hasMessageContaining("t line 3")
-        .hasMessageContaining("save the file as CSV UTF-8");
+        .hasMessageContaining("save the file as UTF-8");
   }
 
   /** The rows behind it would be missing. */

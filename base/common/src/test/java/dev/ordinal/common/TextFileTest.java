@@ -1,4 +1,4 @@
-package dev.ordinal.terminal;
+package dev.ordinal.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -15,9 +15,8 @@ class TextFileTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-  void textIsTheSameInEveryUnicodeEncodingWithAndWithoutMark(String name) throws IOException {
+  void aByteOrderMarkNamesTheEncoding(String name) throws IOException {
     Charset charset = Charset.forName(name);
-    assertThat(TextFile.decode("a", TEXT.getBytes(charset))).isEqualTo(TEXT);
     assertThat(TextFile.decode("a", ("\uFEFF" + TEXT).getBytes(charset))).isEqualTo(TEXT);
     assertThat(TextFile.decode("a", "\uFEFF".getBytes(charset))).isEmpty();
   }
@@ -27,7 +26,27 @@ class TextFileTest {
     byte[] latin = ("ok\n" + "Z\u00fcrich").getBytes(StandardCharsets.ISO_8859_1);
     assertThatThrownBy(() -> TextFile.decode("a.json", latin))
         .isInstanceOf(IOException.class)
-        .hasMessage("a.json line 2: this is not text in UTF-8 or UTF-16; save the file as UTF-8");
+        .hasMessageStartingWith("a.json line 2: this is not text in UTF-8")
+        .hasMessageEndingWith("save the file as UTF-8");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-32LE", "X-UTF-32LE-BOM"})
+  void wideCharactersThatPassForUtf8AreRefused(Charset charset) {
+    assertThatThrownBy(() -> TextFile.decode("a", "plain".getBytes(charset)))
+        .hasMessageStartingWith("a line 1: this is not text");
+  }
+
+  @Test
+  void aFileThatEndsWithinACharacterIsRefused() {
+    assertThatThrownBy(() -> TextFile.decode("a", new byte[] {'a', '\n', (byte) 0xc3}))
+        .hasMessageStartingWith("a line 2: this is not text");
+  }
+
+  @Test
+  void withoutAMarkEveryCharacterIsReadAsUtf8() throws IOException {
+    String text = TEXT + "\uFFFD";
+    assertThat(TextFile.decode("a", text.getBytes(StandardCharsets.UTF_8))).isEqualTo(text);
   }
 
   @Test
