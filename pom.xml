@@ -76,7 +76,6 @@
     <cron-utils.version>9.2.1</cron-utils.version>
     <record-builder.version>53</record-builder.version>
     <fastcsv.version>4.4.1</fastcsv.version>
-    <zookeeper.version>3.10.0</zookeeper.version>
     <postgresql.version>42.7.15</postgresql.version>
     <valkey.version>5.5.0</valkey.version>
     <jctools.version>4.0.7</jctools.version>
@@ -513,18 +512,6 @@
         <version>${jctools.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.apache.zookeeper</groupId>
-        <artifactId>zookeeper</artifactId>
-        <version>${zookeeper.version}</version>
-        <exclusions>
-          <!-- Only needed for TLS, which nobody here asks it for; and one Netty is enough. -->
-          <exclusion>
-            <groupId>io.netty</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>
         <version>${postgresql.version}</version>
@@ -540,17 +527,6 @@
         <groupId>io.valkey</groupId>
         <artifactId>valkey-java</artifactId>
         <version>${valkey.version}</version>
-      </dependency>
-      <!-- What a server of ZooKeeper needs and does not bring. -->
-      <dependency>
-        <groupId>io.dropwizard.metrics</groupId>
-        <artifactId>metrics-core</artifactId>
-        <version>4.2.40</version>
-      </dependency>
-      <dependency>
-        <groupId>org.xerial.snappy</groupId>
-        <artifactId>snappy-java</artifactId>
-        <version>1.1.10.13</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>

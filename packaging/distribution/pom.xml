@@ -15,7 +15,7 @@
 
   <properties>
     <!-- What only `bench compare` needs, in a folder of its own that no other program has on its class path. -->
-    <bench.artifacts>ordinal-bench-systems,zookeeper,zookeeper-jute,audience-annotations,metrics-core,snappy-java,postgresql,valkey-java,commons-pool2,json</bench.artifacts>
+    <bench.artifacts>ordinal-bench-systems,postgresql,valkey-java,commons-pool2,json</bench.artifacts>
     <!-- What tests and measures the store, and is in no production: ./ordinal puts it behind the product (packaging/scripts/lab). -->
     <lab.artifacts>ordinal-simulation,ordinal-chaos-tests,ordinal-bench,ordinal-experiment,testcontainers,duct-tape,awaitility,hamcrest</lab.artifacts>
   </properties>

@@ -101,8 +101,7 @@ class DatabasesIT {
       throws Exception {
     List<ProcessHandle> servers = List.of();
     try (PeerDelay delay = new PeerDelay(Duration.ofMillis(2));
-        RunningSystem running =
-            system.start(new SystemSetup(3, Map.of(), null, 2, 1, delay, Map.of()))) {
+        RunningSystem running = system.start(new SystemSetup(3, Map.of(), null, delay, Map.of()))) {
       assertThat(running.pids()).hasSize(3);
       for (Map<String, String> variant : variants) {
         Supplier<PlacementStore> connect =

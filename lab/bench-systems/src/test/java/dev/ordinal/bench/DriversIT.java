@@ -18,7 +18,6 @@ import dev.ordinal.bench.system.ProgramMissing;
 import dev.ordinal.bench.system.RunningSystem;
 import dev.ordinal.bench.system.SystemSetup;
 import dev.ordinal.bench.system.TestedSystem;
-import dev.ordinal.bench.zookeeper.ZooKeeperSystem;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Value;
 import java.time.Duration;
@@ -51,15 +50,9 @@ class DriversIT {
     }
   }
 
-  @Test
-  void zooKeeperDoesWhatIsAskedFor() throws InterruptedException {
-    check(new ZooKeeperSystem());
-  }
-
   private static void check(TestedSystem system) throws InterruptedException {
     try (PeerDelay delay = new PeerDelay(Duration.ofMillis(2));
-        RunningSystem running =
-            system.start(new SystemSetup(3, Map.of(), null, 2, 1, delay, Map.of()));
+        RunningSystem running = system.start(new SystemSetup(3, Map.of(), null, delay, Map.of()));
         Driver driver = running.connect(BenchRow.TXN);
         Driver other = running.connect(BenchRow.SUBSCRIBERS)) {
       assertThat(running.pids())
@@ -86,7 +79,7 @@ class DriversIT {
       driver.updatePlainly(ONE, Value.of("f")).join();
       assertThat(seen.poll(2, TimeUnit.MINUTES)).isEqualTo(Value.of("f"));
 
-      driver.insert(THREE, Value.of("g")).join();
+      driver.put(THREE, Value.of("g")).join();
       assertThat(driver.read(THREE).join().key()).isEqualTo(THREE);
       if (system.workloads().contains(BenchRow.PAGES)) {
         assertThat(driver.scan(ONE, THREE).join()).isEqualTo(2);

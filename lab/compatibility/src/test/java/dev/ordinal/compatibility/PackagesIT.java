@@ -206,7 +206,7 @@ class PackagesIT {
 
   @Test
   @Tag("long")
-  void theLaboratoryMeasuresEveryRowAndComparesSystems() throws Exception {
+  void theLaboratoryMeasuresEveryRowAndFindsTheOtherSystems() throws Exception {
     Ordinal.linkInto(folder);
 
     // The rows with millions of keys run the same code as those with 100,000, and so do the
@@ -225,9 +225,9 @@ class PackagesIT {
         .containsExactlyElementsOf(rows);
     assertThat(alone.at("/endings/ordinal/findings/restartSeconds").isNumber()).isTrue();
 
-    JsonNode both = compare("--systems ordinal,zookeeper --rows put");
-    assertThat(both.at("/ratios/0/other").asString()).isEqualTo("zookeeper");
-    assertThat(both.at("/endings/zookeeper/residentBytesMax").asLong()).isPositive();
+    // This system comes from the folder of the other systems, and needs no outside program.
+    JsonNode other = compare("--systems ordinal-etcd --rows put");
+    assertThat(other.at("/results/0/rate/median").asDouble()).isPositive();
   }
 
   private JsonNode compare(String options) throws IOException, InterruptedException {

@@ -7,8 +7,8 @@ import dev.ordinal.bench.system.TestedSystem;
 import java.util.Set;
 
 /**
- * etcd as the benchmark of release 0.7.0 ran it. A placement names one node, caches watch whole
- * rows, the collector has its default, and compaction is not timed.
+ * etcd without tuning. A placement names one node, caches watch whole rows, the collector has its
+ * default, and compaction is not timed.
  */
 public final class PlainEtcd implements TestedSystem {
   private final EtcdSystem etcd = new EtcdSystem();

@@ -12,7 +12,6 @@ record ClientStretches(Contender contender, BenchRow row, RandomRows rows) imple
   @Override
   public Window run(Tuning tuning, Duration ramp, int seconds, ObjLongConsumer<String> failed)
       throws InterruptedException {
-    contender.system().deleteObsoleteFiles();
     LoadClients clients = LoadClients.start(contender.system(), row, rows, tuning);
     try (clients) {
       Thread.sleep(ramp);

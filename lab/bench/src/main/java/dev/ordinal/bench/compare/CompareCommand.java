@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
     name = "compare",
     mixinStandardHelpOptions = true,
     description = {
-      "Measures Ordinal beside etcd, ZooKeeper, PostgreSQL and Valkey, on replicas that it starts.",
+      "Measures Ordinal beside etcd, PostgreSQL and Valkey, on replicas that it starts.",
       "lab/bench/README.md says what the rows and figures mean."
     },
     footer = {

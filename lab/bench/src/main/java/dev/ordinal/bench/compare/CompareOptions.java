@@ -50,7 +50,7 @@ final class CompareOptions {
       split = ",",
       paramLabel = "SYSTEM",
       description =
-          "Systems to measure: ordinal, etcd, zookeeper (the default); postgresql and valkey,"
+          "Systems to measure: ordinal and etcd (the default); postgresql and valkey,"
               + " which run only the rows of schedulers; ordinal-etcd, which is"
               + " Ordinal with the client of etcd; etcd-plain, which is etcd without tuning; and"
               + " ordinal-untrained, which ignores the training data of the AOT cache.")
@@ -306,16 +306,8 @@ final class CompareOptions {
         : systems.contains(system);
   }
 
-  /** For a system that can do the rows {@code possible}. */
-  SystemSetup setup(Set<BenchRow> possible, PeerDelay delay, Map<String, String> variant) {
-    int most =
-        rows().stream()
-            .filter(row -> row.places() || possible.contains(row))
-            .mapToInt(row -> row.keys(keys))
-            .max()
-            .orElse(0);
-    return new SystemSetup(
-        replicas, programs.bySystem(), memoryText(), most, valueBytes, delay, variant);
+  SystemSetup setup(PeerDelay delay, Map<String, String> variant) {
+    return new SystemSetup(replicas, programs.bySystem(), memoryText(), delay, variant);
   }
 
   /** What a store holds during {@code row}. */

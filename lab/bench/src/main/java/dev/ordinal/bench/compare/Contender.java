@@ -41,7 +41,7 @@ final class Contender implements AutoCloseable {
     this.options = options;
     this.delay = delay;
     this.progress = progress;
-    this.system = tested.start(options.setup(tested.workloads(), delay, variant));
+    this.system = tested.start(options.setup(delay, variant));
   }
 
   String name() {
@@ -85,7 +85,7 @@ final class Contender implements AutoCloseable {
   private void renew(Map<String, String> wanted) throws InterruptedException {
     progress.println(name() + ": starting new replicas");
     RunningSystem old = system;
-    system = tested.start(options.setup(tested.workloads(), delay, wanted));
+    system = tested.start(options.setup(delay, wanted));
     variant = wanted;
     keys = 0;
     isUsed = false;

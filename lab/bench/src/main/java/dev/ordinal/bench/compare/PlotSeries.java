@@ -11,7 +11,6 @@ record PlotSeries(String label, String colour, boolean isDashed) {
       Map.of(
           "etcd", new PlotSeries("etcd", "#d9480f"),
           "etcd-plain", new PlotSeries("etcd-plain", "#f2b179"),
-          "zookeeper", new PlotSeries("zookeeper", "#ae3ec9"),
           "postgresql", new PlotSeries("postgresql, without failover", "#2f9e44"),
           "valkey", new PlotSeries("valkey, without consensus", "#868e96", true));
 

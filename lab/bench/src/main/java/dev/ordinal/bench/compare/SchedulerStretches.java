@@ -40,7 +40,6 @@ final class SchedulerStretches implements Stretches {
     }
     contender.prepareForSchedulers(row, tuning);
     RunningSystem system = contender.system();
-    system.deleteObsoleteFiles();
     Runnable drop = system.markHistory();
     if (connected == null) {
       drop.run();

@@ -31,6 +31,6 @@ final class ShortLivedRows implements Lanes.Lane {
     String suffix = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
     Key key = Key.of(random.key().text() + "-" + suffix);
     alive.add(key);
-    return driver.insert(key, random.value());
+    return driver.put(key, random.value());
   }
 }

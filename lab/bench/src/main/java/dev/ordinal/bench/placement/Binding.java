@@ -2,7 +2,7 @@ package dev.ordinal.bench.placement;
 
 /**
  * A task on a node. Each is one row of the store. The row's name says both, so a cache needs no
- * values: ZooKeeper's watches carry none.
+ * values.
  */
 public record Binding(int node, long task) {
   private static final char SEPARATOR = '-';

@@ -18,13 +18,8 @@ public interface Driver extends AutoCloseable {
   /** Makes rows that are not there yet, in one transaction. */
   CompletableFuture<?> create(Map<Key, Value> rows);
 
-  /** Replaces the value of a row. */
+  /** Creates a row, or replaces its value. */
   CompletableFuture<?> put(Key key, Value value);
-
-  /** Makes one row that is not there yet. */
-  default CompletableFuture<?> insert(Key key, Value value) {
-    return put(key, value);
-  }
 
   /** Deletes a row that is there. */
   CompletableFuture<?> delete(Key key);

@@ -17,9 +17,6 @@ public interface RunningSystem extends AutoCloseable {
   /** A new client for this workload. */
   Driver connect(BenchRow workload);
 
-  /** Deletes files that the system would remove only after hours. Called while no load runs. */
-  default void deleteObsoleteFiles() {}
-
   /** A new connection for a scheduler. {@code variant} has values for the {@link Setting}s. */
   PlacementStore connectScheduler(BenchRow row, ClusterTrace trace, Map<String, String> variant);
 

@@ -9,8 +9,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param programs the servers of other systems, by system; a missing one is sought on the PATH
  * @param memory the option {@code --memory} of Ordinal's replicas; null: their default
- * @param keys the most keys that the system will hold
- * @param valueBytes the size of their values
  * @param delay stands between the replicas
  * @param variant values for the {@link Setting}s of the replicas; the others keep their defaults
  */
@@ -18,7 +16,5 @@ public record SystemSetup(
     int replicas,
     Map<String, Path> programs,
     @Nullable String memory,
-    int keys,
-    int valueBytes,
     PeerDelay delay,
     Map<String, String> variant) {}

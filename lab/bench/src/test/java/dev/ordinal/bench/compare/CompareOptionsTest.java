@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordinal.bench.load.Tuning;
 import dev.ordinal.bench.placement.ClusterTrace;
 import dev.ordinal.bench.system.BenchRow;
-import dev.ordinal.bench.system.PeerDelay;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class CompareOptionsTest {
-  private static final List<String> SYSTEMS = List.of("ordinal", "etcd", "zookeeper");
+  private static final List<String> SYSTEMS = List.of("ordinal", "etcd", "rival");
 
   @ParameterizedTest
   @CsvSource({
@@ -26,7 +25,7 @@ class CompareOptionsTest {
         + " placements, pools, read-sets, placements-16, pools-16, read-sets-16,"
         + " placements-64, pools-64, placements-256, pools-256, single-1, single-16,"
         + " single-256, long-lived, was ''get'''",
-    "--systems, consul, '--systems must be one of ordinal, etcd, zookeeper, was ''consul'''",
+    "--systems, consul, '--systems must be one of ordinal, etcd, rival, was ''consul'''",
     "--keys, 1000001, '--keys above 1,000,000 needs --systems ordinal, was 1,000,001'",
     "--plot, /no/a.svg, '--plot must name a file in a folder that exists, was ''/no/a.svg'''",
     "--plot, a.png, '--plot must end in .svg, was ''a.png'''",
@@ -84,14 +83,6 @@ class CompareOptionsTest {
 
     assertThat(options.rows())
         .containsExactly(BenchRow.PUT_100K, BenchRow.PUT, BenchRow.PUT_1M, BenchRow.PLACEMENTS);
-  }
-
-  @Test
-  void aSystemIsSizedForTheRowsThatItDoes() {
-    CompareOptions options = options("--rows", "put,put-1m,put-10m");
-
-    assertThat(options.setup(BenchRow.common(), PeerDelay.NONE, Map.of()).keys())
-        .isEqualTo(1_000_000);
   }
 
   @Test

@@ -29,7 +29,7 @@ class ComparisonTableTest {
                 List.of(
                     new Ratio(
                         BenchRow.PUT, "ordinal", BenchRow.Figure.RATE, 1.2345, "etcd", false)),
-                List.of("zookeeper is not measured: it is missing")));
+                List.of("rival is not measured: it is missing")));
 
     assertThat(text)
         .contains("replicas: 3; processors: 2; 10,000 keys, values of 256 bytes")
@@ -40,7 +40,7 @@ class ComparisonTableTest {
         .contains("ordinal: a replica had at most 300 MiB resident")
         .contains("ordinal: applying waited at most 12 ms for a save or checkpoint")
         .contains("ordinal: a replica, killed after the last row, had all commits again in 5.3 s")
-        .endsWith("zookeeper is not measured: it is missing");
+        .endsWith("rival is not measured: it is missing");
   }
 
   @Test

@@ -21,7 +21,7 @@ class PlacementPlotTest {
                 Results.result(BenchRow.POOLS_16, "ordinal", 3_000, 1),
                 Results.result(BenchRow.PLACEMENTS_256, "etcd", 1_000, 1),
                 Results.result(
-                    BenchRow.PLACEMENTS_16, "zookeeper", 9_000, 1, Map.of("overbooked", 1L))));
+                    BenchRow.PLACEMENTS_16, "rival", 9_000, 1, Map.of("overbooked", 1L))));
 
     assertThat(plot)
         .containsSubsequence(
@@ -32,7 +32,7 @@ class PlacementPlotTest {
             "points='300.0,-60.0'",
             "ordinal, pools",
             "etcd")
-        .doesNotContain("zookeeper", "90,000");
+        .doesNotContain("rival", "90,000");
   }
 
   @Test

@@ -15,7 +15,7 @@ class RatioTest {
         List.of(
             result(BenchRow.PUT, "ordinal", 30_000, 8),
             result(BenchRow.PUT, "etcd", 15_000, 16),
-            result(BenchRow.PUT, "zookeeper", 10_000, 4));
+            result(BenchRow.PUT, "rival", 10_000, 4));
 
     assertThat(Ratio.of(results))
         .containsExactly(
@@ -28,11 +28,11 @@ class RatioTest {
         List.of(
             result(BenchRow.PUT_ONE, "ordinal", 700, 1.5),
             result(BenchRow.PUT_ONE, "etcd", 900, 1),
-            result(BenchRow.PUT_ONE, "zookeeper", 800, 0.5));
+            result(BenchRow.PUT_ONE, "rival", 800, 0.5));
 
     assertThat(Ratio.of(results))
         .containsExactly(
-            new Ratio(BenchRow.PUT_ONE, "ordinal", BenchRow.Figure.LATENCY, 3, "zookeeper", false));
+            new Ratio(BenchRow.PUT_ONE, "ordinal", BenchRow.Figure.LATENCY, 3, "rival", false));
   }
 
   @Test
@@ -122,11 +122,11 @@ class RatioTest {
             result(BenchRow.PUT, "ordinal", 40_000, 8),
             result(BenchRow.PUT, "etcd", 10_000, 16),
             result(BenchRow.PUT, "ordinal-etcd", 30_000, 16),
-            result(BenchRow.PUT, "zookeeper", 20_000, 4));
+            result(BenchRow.PUT, "rival", 20_000, 4));
 
     assertThat(Ratio.of(results))
         .containsExactly(
-            new Ratio(BenchRow.PUT, "ordinal", BenchRow.Figure.RATE, 2, "zookeeper", false),
+            new Ratio(BenchRow.PUT, "ordinal", BenchRow.Figure.RATE, 2, "rival", false),
             new Ratio(BenchRow.PUT, "ordinal-etcd", BenchRow.Figure.RATE, 3, "etcd", false));
   }
 

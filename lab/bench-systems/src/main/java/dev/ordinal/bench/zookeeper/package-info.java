@@ -1,5 +1,0 @@
-/** ZooKeeper as {@code bench compare} measures it. */
-@NullMarked
-package dev.ordinal.bench.zookeeper;
-
-import org.jspecify.annotations.NullMarked;
