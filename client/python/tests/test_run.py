@@ -66,6 +66,13 @@ def test_a_new_short_job_suspends_an_old_long_one(name: str) -> None:
     assert [(item["action"], item["job"]) for item in plan["items"]] == [("SUSPEND", "long"), ("START", "new")]
 
 
+def test_the_scheduler_of_the_manual_takes_the_emptiest_instance() -> None:
+    blocks = (PACKAGE.parents[1] / "docs/develop/python.md").read_text().split("```python\n")
+    program = next(block for block in blocks if block.startswith("from ordinal.scheduler")).partition("```")[0]
+    [plan], _ = replay(["-c", program], {"instances": [instance("a", 1), instance("b", 2)], "jobs": [job("x", 1)]})
+    assert [item["instances"] for item in plan["items"]] == [["b"]]
+
+
 def test_least_attained_wakes_at_the_end_of_a_slice() -> None:
     plan = example("least_attained", [instance("a", 1)], job("x", 1), job("y", 1, "a", runningSince=90))
     assert (plan["items"], plan["wakeAt"]) == ([], 150)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.cli.OrdinalMain;
 import dev.ordinal.embedded.EmbeddedStore;
+import dev.ordinal.testbed.Program;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -43,13 +44,13 @@ class ExamplesIT {
   /** The last release's pages whose examples have changed since. Those must still work. */
   static List<Named<Page>> releasedPages() throws IOException {
     Set<List<Page.Block>> present = pages().stream().map(ExamplesIT::examples).collect(toSet());
-    return Release.last().manual().stream()
+    return ReleasedExamples.pages().stream()
         .filter(page -> !examples(page).isEmpty() && !present.contains(examples(page)))
         .map(page -> Named.of(page + " of the last release", page))
         .toList();
   }
 
-  private static List<Page.Block> examples(Page page) {
+  static List<Page.Block> examples(Page page) {
     return page.path().startsWith(TutorialsIT.TUTORIALS)
         ? List.of()
         : page.blocks().stream().filter(ExamplesIT::canRun).toList();
@@ -57,6 +58,7 @@ class ExamplesIT {
 
   private static boolean canRun(Page.Block block) {
     return isJava(block)
+        || isPython(block)
         || isTransaction(block)
         || block.commands().stream().anyMatch(ExamplesIT::canRun);
   }
@@ -64,6 +66,13 @@ class ExamplesIT {
   /** Copies of whole files of this project are compiled where they lie. */
   private static boolean isJava(Page.Block block) {
     return block.language().equals("java") && !block.text().startsWith("package ");
+  }
+
+  /** Programs with a docstring are copies of files in examples, which have their own tests. */
+  private static boolean isPython(Page.Block block) {
+    return block.language().equals("python")
+        && block.text().contains("from ordinal.store ")
+        && !block.text().contains("\"\"\"");
   }
 
   private static boolean isTransaction(Page.Block block) {
@@ -86,6 +95,8 @@ class ExamplesIT {
         if (isTransaction(block)) {
           Path file = Files.writeString(folder.resolve("transaction.json"), block.text());
           run(address, List.of("txn", file.toString()));
+        } else if (isPython(block)) {
+          runPython(block, page.blocks().get(page.blocks().indexOf(block) + 1));
         } else if (isJava(block) && block.text().contains("void main(")) {
           JavaProgram.run(block.text().replace(SHOWN_ADDRESS, address), folder);
         } else if (isJava(block)) {
@@ -100,6 +111,16 @@ class ExamplesIT {
       if (!statements.isEmpty()) {
         JavaProgram.run(JavaProgram.of(statements, address), folder);
       }
+    }
+  }
+
+  /** Each of these programs needs an empty store. */
+  private void runPython(Page.Block program, Page.Block output) throws Exception {
+    Python.requireDebian();
+    try (EmbeddedStore store = EmbeddedStore.start(Files.createTempDirectory(folder, "store"), 1)) {
+      ProcessBuilder python = Python.of(folder, Python.DEBIAN, "-c", program.text());
+      python.environment().put("ORDINAL_ADDRESSES", store.addresses().getFirst());
+      assertThat(Program.run(0, python)).isEqualToIgnoringNewLines(output.text());
     }
   }
 

@@ -11,16 +11,28 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.core.LauncherConfig;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
+import org.junit.platform.launcher.listeners.TestExecutionSummary.Failure;
 
 /** A program of one file, as {@code ./ordinal run} takes it, run in this JVM. */
 final class JavaProgram {
   private static final String NAME = "Example";
+  private static final Pattern CLASS =
+      Pattern.compile("^(?:public |final )*class (\\w+)", Pattern.MULTILINE);
 
   private JavaProgram() {}
 
@@ -48,7 +60,7 @@ final class JavaProgram {
   }
 
   static void run(String source, Path folder) throws Exception {
-    compile(Files.writeString(folder.resolve(NAME + ".java"), source), folder);
+    compile(List.of(Files.writeString(folder.resolve(NAME + ".java"), source)), folder);
     URL[] classes = {folder.toUri().toURL()};
     try (URLClassLoader loader = new URLClassLoader(classes, JavaProgram.class.getClassLoader())) {
       Class<?> program = loader.loadClass(NAME);
@@ -62,7 +74,46 @@ final class JavaProgram {
     }
   }
 
-  private static void compile(Path file, Path folder) throws IOException {
+  /** Compiles whole classes together, and runs the JUnit tests among them. */
+  static void test(List<String> sources, Path folder) throws IOException {
+    Path classes = Files.createTempDirectory(folder, "classes");
+    List<Path> files = new ArrayList<>();
+    for (String source : sources) {
+      String name = CLASS.matcher(source).results().findFirst().orElseThrow().group(1);
+      files.add(Files.writeString(classes.resolve(name + ".java"), source));
+    }
+    compile(files, classes);
+    ClassLoader own = Thread.currentThread().getContextClassLoader();
+    try (URLClassLoader loader = new URLClassLoader(new URL[] {classes.toUri().toURL()}, own)) {
+      Thread.currentThread().setContextClassLoader(loader);
+      TestExecutionSummary summary = runTests(classes);
+      assertThat(summary.getFailures().stream().map(Failure::getException)).isEmpty();
+      assertThat(summary.getTestsSucceededCount() > 0)
+          .isEqualTo(sources.stream().anyMatch(source -> source.contains("org.junit")));
+    } finally {
+      Thread.currentThread().setContextClassLoader(own);
+    }
+  }
+
+  /** The listeners of the surrounding run must not hear of these tests. */
+  private static TestExecutionSummary runTests(Path classes) {
+    SummaryGeneratingListener listener = new SummaryGeneratingListener();
+    LauncherConfig alone =
+        LauncherConfig.builder()
+            .enableTestExecutionListenerAutoRegistration(false)
+            .enableLauncherSessionListenerAutoRegistration(false)
+            .enablePostDiscoveryFilterAutoRegistration(false)
+            .build();
+    LauncherFactory.create(alone)
+        .execute(
+            LauncherDiscoveryRequestBuilder.request()
+                .selectors(DiscoverySelectors.selectClasspathRoots(Set.of(classes)))
+                .build(),
+            listener);
+    return listener.getSummary();
+  }
+
+  private static void compile(List<Path> sources, Path folder) throws IOException {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     StringWriter said = new StringWriter();
     List<String> options =
@@ -70,7 +121,9 @@ final class JavaProgram {
             "-d", folder.toString(), "-cp", System.getProperty("java.class.path"), "-proc:none");
     try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
       boolean compiled =
-          compiler.getTask(said, files, null, options, null, files.getJavaFileObjects(file)).call();
+          compiler
+              .getTask(said, files, null, options, null, files.getJavaFileObjectsFromPaths(sources))
+              .call();
       assertThat(compiled).as("%s", said).isTrue();
     }
   }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -40,10 +41,22 @@ class TutorialsIT {
 
   @TempDir private Path folder;
 
+  /** Also those of the last release, if their programs have changed since. */
   static List<Page> ofTheStore() throws IOException {
-    return pagesIn(TUTORIALS)
-        .filter(page -> !page.text().contains(CLOUD) && !page.path().equals(WITH_MAVEN))
-        .toList();
+    List<Page> pages = new ArrayList<>(Page.all());
+    pages.removeIf(page -> !isOfTheStore(page));
+    for (Page page : ReleasedExamples.pages()) {
+      if (isOfTheStore(page) && !ReleasedExamples.changedBlocks(page).isEmpty()) {
+        pages.add(page);
+      }
+    }
+    return pages;
+  }
+
+  static boolean isOfTheStore(Page page) {
+    return page.path().startsWith(TUTORIALS)
+        && !page.text().contains(CLOUD)
+        && !page.path().equals(WITH_MAVEN);
   }
 
   static List<Page> ofAClusterWithTheAwsCli() throws IOException {
