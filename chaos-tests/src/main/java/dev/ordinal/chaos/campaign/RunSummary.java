@@ -5,7 +5,6 @@ import dev.ordinal.chaos.history.History;
 import dev.ordinal.chaos.history.Told;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -37,10 +36,7 @@ public record RunSummary(
   public RunSummary {
     strikes = Map.copyOf(strikes);
     complaints = List.copyOf(complaints);
-    // The lines that releases up to 0.5.0 wrote have neither a verdict nor checks.
-    verdict =
-        Objects.requireNonNullElse(verdict, complaints.isEmpty() ? Verdict.PASSED : Verdict.FAILED);
-    checks = List.copyOf(Objects.requireNonNullElse(checks, List.of()));
+    checks = List.copyOf(checks);
   }
 
   static RunSummary of(RunResult result, String date, String version) {

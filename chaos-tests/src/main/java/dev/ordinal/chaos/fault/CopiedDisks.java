@@ -38,7 +38,7 @@ final class CopiedDisks {
     Path snapshot = snapshot(forgetful);
     scene.awaitHealthy();
     scene.awaitOrders(scene.leader(), ORDERS);
-    return DoubleFaults.meetOldDisk(scene, forgetful, snapshot);
+    return DoubleFaults.restoreOldDisk(scene, forgetful, snapshot);
   }
 
   private static Harm startClone(FaultScene scene) throws IOException {

@@ -14,14 +14,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Two faults at the worst moment for each other. Nothing may be lost, though commits may stop for a
- * while.
+ * Pairs of faults that are timed to endanger committed data. Commits may pause, but none may be
+ * lost.
  */
 final class DoubleFaults {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-  /** So much is decided without those who will be asked for it. */
-  private static final long ORDERS = 50;
+  private static final long COMMITS_MISSED_BY_CUT_FOLLOWERS = 50;
 
   private DoubleFaults() {}
 
@@ -36,10 +35,10 @@ final class DoubleFaults {
             "old-majority",
             "a follower restarts with an old disk while the only node with newer data is down",
             false,
-            DoubleFaults::meetOldDisk));
+            DoubleFaults::restoreOldDisk));
   }
 
-  /** A new leader could rely only on the answers of the followers about that write. */
+  /** The next leader is elected by the followers alone, none of which stored the write. */
   private static Harm loseWrites(FaultScene scene) {
     Machine leader = scene.leader();
     List<Machine> followers = scene.followers();
@@ -50,7 +49,7 @@ final class DoubleFaults {
     await("a lost write on all followers")
         .atMost(PATIENCE)
         .pollInterval(Duration.ofMillis(1))
-        .until(() -> haveStruck(followers, before));
+        .until(() -> allLostAWrite(followers, before));
     leader.kill();
     followers.forEach(scene::awaitAnswer);
     return new Harm(
@@ -59,49 +58,50 @@ final class DoubleFaults {
         () -> {
           followers.forEach(Machine::mend);
           leader.start();
-          return haveStruck(followers, before);
+          return allLostAWrite(followers, before);
         });
   }
 
-  private static boolean haveStruck(List<Machine> machines, List<Long> before) {
+  private static boolean allLostAWrite(List<Machine> machines, List<Long> before) {
     return IntStream.range(0, machines.size())
         .allMatch(i -> machines.get(i).struck() > before.get(i));
   }
 
-  private static Harm meetOldDisk(FaultScene scene) throws IOException {
-    Machine forgetful = scene.follower();
-    return meetOldDisk(scene, forgetful, DiskFaults.backUp(forgetful));
+  private static Harm restoreOldDisk(FaultScene scene) throws IOException {
+    Machine restored = scene.follower();
+    return restoreOldDisk(scene, restored, DiskFaults.backUp(restored));
   }
 
   /**
-   * {@code forgetful} returns to {@code copy}, and so loses what it has committed in the smallest
-   * majority. The rest of that majority is killed, and all other followers are behind.
+   * Cuts off as many followers as a majority can spare, and lets that majority commit. Then {@code
+   * restored} gets its old disk {@code copy} back, and the rest of the majority is killed. The
+   * running nodes form a majority in which nobody has the commits.
    */
-  static Harm meetOldDisk(FaultScene scene, Machine forgetful, Path copy) throws IOException {
+  static Harm restoreOldDisk(FaultScene scene, Machine restored, Path copy) throws IOException {
     scene.awaitHealthy();
-    if (scene.leader().node() == forgetful.node()) {
+    if (scene.leader().node() == restored.node()) {
       MemberFaults.lead(scene, scene.follower());
     }
     Machine leader = scene.leader();
-    List<Machine> behind =
+    List<Machine> cutOff =
         scene.followers().stream()
-            .filter(each -> !each.equals(forgetful))
+            .filter(each -> !each.equals(restored))
             .limit(scene.spare())
             .toList();
-    List<Machine> ahead = scene.drawn().stream().filter(each -> !behind.contains(each)).toList();
-    List<Machine> witnesses = ahead.stream().filter(each -> !each.equals(forgetful)).toList();
-    scene.between(behind, ahead, NetworkFaults.both(new LinkState.Cut()));
-    scene.awaitOrders(leader, ORDERS);
-    DiskFaults.restore(forgetful, copy);
-    witnesses.forEach(Machine::kill);
-    // What the leader had sent is still under way to those who are behind: it gets lost.
-    scene.between(behind, ahead, Network::reset);
+    List<Machine> majority = scene.drawn().stream().filter(each -> !cutOff.contains(each)).toList();
+    List<Machine> upToDate = majority.stream().filter(each -> !each.equals(restored)).toList();
+    scene.between(cutOff, majority, NetworkFaults.both(new LinkState.Cut()));
+    scene.awaitOrders(leader, COMMITS_MISSED_BY_CUT_FOLLOWERS);
+    DiskFaults.restore(restored, copy);
+    upToDate.forEach(Machine::kill);
+    // Drops the messages that are still queued for the cut-off followers.
+    scene.between(cutOff, majority, Network::reset);
     scene.cluster().network().heal();
-    forgetful.start();
-    scene.awaitAnswer(forgetful);
+    restored.start();
+    scene.awaitAnswer(restored);
     return Harm.certain(
         "restored an old disk of node %d, and killed %s, which alone had newer data"
-            .formatted(forgetful.node(), FaultScene.names(witnesses)),
-        () -> witnesses.forEach(Machine::start));
+            .formatted(restored.node(), FaultScene.names(upToDate)),
+        () -> upToDate.forEach(Machine::start));
   }
 }

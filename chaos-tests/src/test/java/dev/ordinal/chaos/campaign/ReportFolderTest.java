@@ -87,22 +87,6 @@ class ReportFolderTest {
   }
 
   @Test
-  void aCampaignOfAnEarlierReleaseGoesOn() throws IOException {
-    Files.writeString(
-        folder.resolve("runs.jsonl"),
-        """
-        {"scenario":"--seed 9","date":"2026-12-30","version":"2788363f","seconds":5,"committed":1,\
-        "refused":0,"unknown":0,"read":0,"notified":0,"strikes":{},"complaints":[],"sound":true}
-        """);
-
-    Path _ = new ReportFolder(folder, FAULTS).add(run(1, List.of()), "today", "v1", List.of());
-
-    assertThat(folder.resolve("summary.md")).content().contains("2 passed, 0 failed");
-    assertThat(Files.readAllLines(folder.resolve("runs.jsonl")))
-        .allMatch(line -> line.contains("\"sound\":true"));
-  }
-
-  @Test
   void thePlotsShowOnlyRealLatencies() {
     Timeline timeline = Timeline.of(run(1, List.of()));
 

@@ -12,7 +12,7 @@ import java.util.List;
 final class ApplyQueue {
   private record Read(long ticket, RequestAnswer.ReadableAt readable, long missingMax) {}
 
-  private final Stage stage;
+  private final RunContext context;
   private final Chance chance;
   private final Machine machine;
   private final Asker callers;
@@ -23,8 +23,9 @@ final class ApplyQueue {
   private long reported = Action.NO_WRITE;
   private boolean scheduled;
 
-  ApplyQueue(Stage stage, Chance chance, Machine machine, Asker callers, ReplicaProcess process) {
-    this.stage = stage;
+  ApplyQueue(
+      RunContext context, Chance chance, Machine machine, Asker callers, ReplicaProcess process) {
+    this.context = context;
     this.chance = chance;
     this.machine = machine;
     this.callers = callers;
@@ -60,7 +61,7 @@ final class ApplyQueue {
   private void schedule() {
     if (!scheduled) {
       scheduled = true;
-      stage.after(stage.delay(chance, stage.conditions().shell().applyMax()), this::run);
+      context.after(context.delay(chance, context.conditions().shell().applyMax()), this::run);
     }
   }
 

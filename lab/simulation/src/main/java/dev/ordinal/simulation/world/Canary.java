@@ -21,7 +21,7 @@ final class Canary implements Asker {
   private static final long POLL = 2 * Conditions.TICK;
   private static final long NOT_ACKNOWLEDGED = Long.MAX_VALUE;
 
-  private final Stage stage;
+  private final RunContext context;
   private final Chance chance;
   private final Machines machines;
   private final Clients clients;
@@ -40,13 +40,13 @@ final class Canary implements Asker {
   private long servedSince;
   private long servedLast;
 
-  Canary(Stage stage, Chance chance, Machines machines, Clients clients) {
-    this.stage = stage;
+  Canary(RunContext context, Chance chance, Machines machines, Clients clients) {
+    this.context = context;
     this.chance = chance;
     this.machines = machines;
     this.clients = clients;
     this.watched = machines;
-    this.began = stage.now();
+    this.began = context.now();
     poll();
   }
 
@@ -60,7 +60,7 @@ final class Canary implements Asker {
 
   /** How long the current write has been waiting. */
   long waited() {
-    return Math.max(0, stage.now() - began);
+    return Math.max(0, context.now() - began);
   }
 
   /** The time between the first and the last write that the latest leader acknowledged. */
@@ -73,15 +73,15 @@ final class Canary implements Asker {
       begin(chance.oneIn(2));
       began += chance.pick(0, 10, 30, 50) * Conditions.TICK;
     }
-    if (slot == NOT_ACKNOWLEDGED && stage.now() >= began) {
+    if (slot == NOT_ACKNOWLEDGED && context.now() >= began) {
       machines.forEach(this::offer);
     }
-    stage.after(POLL, this::poll);
+    context.after(POLL, this::poll);
   }
 
   private void begin(boolean isLarge) {
     offers.clear();
-    began = stage.now();
+    began = context.now();
     large = isLarge;
     slot = NOT_ACKNOWLEDGED;
   }
@@ -104,7 +104,7 @@ final class Canary implements Asker {
     Ballot ballot = offers.get(ticket);
     if (ballot != null) {
       slot = Math.min(slot, acknowledged);
-      servedLast = stage.now();
+      servedLast = context.now();
       servedSince = ballot.equals(served) ? servedSince : servedLast;
       served = ballot;
     }

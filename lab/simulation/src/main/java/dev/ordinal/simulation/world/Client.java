@@ -35,7 +35,7 @@ final class Client implements Asker {
   private record Sight(long slot, long since, long missingMax) {}
 
   private final Clients clients;
-  private final Stage stage;
+  private final RunContext context;
   private final Chance chance;
   private final int number;
   private int commands;
@@ -48,9 +48,9 @@ final class Client implements Asker {
   private boolean wroteInCalm;
   private boolean readInCalm;
 
-  Client(Clients clients, Stage stage, Chance chance, int number) {
+  Client(Clients clients, RunContext context, Chance chance, int number) {
     this.clients = clients;
-    this.stage = stage;
+    this.context = context;
     this.chance = chance;
     this.number = number;
     thinkThenAct();
@@ -62,22 +62,24 @@ final class Client implements Asker {
   }
 
   private void thinkThenAct() {
-    long thinkMax = stage.conditions().load().thinkMax();
-    long think = chance.between(1L, stage.isCalm() ? Math.min(thinkMax, CALM_THINK) : thinkMax);
-    stage.after(think, this::act);
+    long thinkMax = context.conditions().load().thinkMax();
+    long think = chance.between(1L, context.isCalm() ? Math.min(thinkMax, CALM_THINK) : thinkMax);
+    context.after(think, this::act);
   }
 
   private void act() {
-    if (clients.areDismissed() || (stage.isCalm() && isContent())) {
+    if (clients.areDismissed() || (context.isCalm() && isContent())) {
       return;
     }
-    if (!stage.isCalm() && !clients.mayBegin()) {
+    if (!context.isCalm() && !clients.mayBegin()) {
       thinkThenAct();
       return;
     }
     boolean read =
         undetermined.isEmpty()
-            && (stage.isCalm() ? wroteInCalm : chance.happens(stage.conditions().load().reads()));
+            && (context.isCalm()
+                ? wroteInCalm
+                : chance.happens(context.conditions().load().reads()));
     Machine machine = read && chance.oneIn(2) ? anybody() : leader();
     if (!machine.isUp()) {
       target = 0;
@@ -87,7 +89,7 @@ final class Client implements Asker {
     clients.countBegun();
     waiting = read ? read(machine) : propose(machine);
     Operation started = waiting;
-    stage.after(patience(), () -> giveUp(started));
+    context.after(patience(), () -> giveUp(started));
   }
 
   private Operation propose(Machine machine) {
@@ -99,14 +101,14 @@ final class Client implements Asker {
 
   private Operation read(Machine machine) {
     long ticket = clients.nextTicket();
-    long deadline = stage.now() + patience() / 2;
-    boolean bounded = !stage.isCalm() && chance.happens(stage.conditions().load().bounded());
+    long deadline = context.now() + patience() / 2;
+    boolean bounded = !context.isCalm() && chance.happens(context.conditions().load().bounded());
     int millisMax = bounded ? chance.pick(50, 200, 1_000) : 0;
     Duration ageMax = Duration.ofMillis(chance.between(0, millisMax));
     Reading reading = new Reading(ticket, ageMax, bounded ? chance.pick(0, 0, 1, 5) : 0, deadline);
     clients.read(this, machine, reading);
-    long since = stage.now() - machine.clock().moments(ageMax);
-    long seen = bounded ? 0 : stage.oracle().reads().seenThrough();
+    long since = context.now() - machine.clock().moments(ageMax);
+    long seen = bounded ? 0 : context.oracle().reads().seenThrough();
     return new Operation(ticket, List.of(), new Sight(seen, since, reading.missingMax()));
   }
 
@@ -127,8 +129,8 @@ final class Client implements Asker {
   }
 
   private long patience() {
-    long patience = stage.conditions().load().patience();
-    return stage.isCalm() ? Math.max(patience, CALM_PATIENCE_MIN) : patience;
+    long patience = context.conditions().load().patience();
+    return context.isCalm() ? Math.max(patience, CALM_PATIENCE_MIN) : patience;
   }
 
   /** One command, or as many small ones as may travel together. */
@@ -154,7 +156,7 @@ final class Client implements Asker {
   }
 
   private void forgetOrRepeat(Operation operation) {
-    boolean repeats = stage.isCalm() || chance.happens(stage.conditions().load().repeats());
+    boolean repeats = context.isCalm() || chance.happens(context.conditions().load().repeats());
     finish(repeats ? operation.commands() : List.of());
   }
 
@@ -168,9 +170,9 @@ final class Client implements Asker {
   public void acknowledge(long ticket, long slot) {
     clients.countServed();
     if (waiting != null && waiting.ticket() == ticket) {
-      stage.oracle().reads().onAcknowledged(slot);
-      stage.oracle().boundedReads().onAcknowledged(stage.now(), slot);
-      wroteInCalm = stage.isCalm();
+      context.oracle().reads().onAcknowledged(slot);
+      context.oracle().boundedReads().onAcknowledged(context.now(), slot);
+      wroteInCalm = context.isCalm();
       finish(List.of());
     }
   }
@@ -180,9 +182,9 @@ final class Client implements Asker {
     clients.countServed();
     if (waiting != null && waiting.ticket() == ticket) {
       Sight sight = waiting.sight();
-      stage.oracle().reads().onRead(number, sight.slot(), slot);
-      stage.oracle().boundedReads().onRead(number, slot, sight.since(), sight.missingMax());
-      readInCalm = stage.isCalm();
+      context.oracle().reads().onRead(number, sight.slot(), slot);
+      context.oracle().boundedReads().onRead(number, slot, sight.since(), sight.missingMax());
+      readInCalm = context.isCalm();
       finish(List.of());
     }
   }

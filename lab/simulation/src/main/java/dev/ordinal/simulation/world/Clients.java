@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** All clients, and which of them waits for which ticket. */
 final class Clients implements Asker {
-  private final Stage stage;
+  private final RunContext context;
   private final List<Client> clients = new ArrayList<>();
   private final Map<Long, Asker> waiting = new HashMap<>();
   private List<Machine> reachable = List.of();
@@ -20,13 +20,13 @@ final class Clients implements Asker {
   private int served;
   private boolean dismissed;
 
-  Clients(Stage stage) {
-    this.stage = stage;
+  Clients(RunContext context) {
+    this.context = context;
   }
 
   void start(Chance chance) {
-    for (int number = 1; number <= stage.conditions().load().clients(); number++) {
-      clients.add(new Client(this, stage, chance.split(), number));
+    for (int number = 1; number <= context.conditions().load().clients(); number++) {
+      clients.add(new Client(this, context, chance.split(), number));
     }
   }
 
@@ -69,7 +69,7 @@ final class Clients implements Asker {
 
   /** Whether one more operation may begin before calm. */
   boolean mayBegin() {
-    return begun < stage.conditions().load().operationsMax();
+    return begun < context.conditions().load().operationsMax();
   }
 
   /** A client begins an operation. */
@@ -79,7 +79,7 @@ final class Clients implements Asker {
 
   /** What a client wanted was done. */
   void countServed() {
-    served += stage.isCalm() ? 0 : 1;
+    served += context.isCalm() ? 0 : 1;
   }
 
   long nextTicket() {
@@ -91,14 +91,14 @@ final class Clients implements Asker {
     long ticket = nextTicket();
     if (machine.isUp()) {
       waiting.put(ticket, changer);
-      stage.oracle().changes().onRequested(ticket);
+      context.oracle().changes().onRequested(ticket);
     }
     return ticket;
   }
 
   void propose(Asker client, Machine machine, Event.Proposed proposed) {
     waiting.put(proposed.ticket(), client);
-    stage.oracle().commands().onProposed(proposed.ticket(), proposed.commands());
+    context.oracle().commands().onProposed(proposed.ticket(), proposed.commands());
     machine.post(proposed);
   }
 

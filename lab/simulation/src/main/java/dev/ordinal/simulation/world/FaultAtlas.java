@@ -14,14 +14,14 @@ import java.util.function.Predicate;
  * continue with every decided entry. Otherwise the simulator itself would cause a violation.
  */
 final class FaultAtlas {
-  private final Stage stage;
+  private final RunContext context;
   private final Machines machines;
 
   /** What was asked for and may still be decided. */
   private final List<Configuration> asked = new ArrayList<>();
 
-  FaultAtlas(Stage stage, Machines machines) {
-    this.stage = stage;
+  FaultAtlas(RunContext context, Machines machines) {
+    this.context = context;
     this.machines = machines;
   }
 
@@ -33,7 +33,7 @@ final class FaultAtlas {
   }
 
   private List<Configuration> undecided() {
-    long latest = stage.oracle().latest().configuration().number();
+    long latest = context.oracle().latest().configuration().number();
     asked.removeIf(next -> next.number() <= latest);
     return asked;
   }
@@ -69,7 +69,7 @@ final class FaultAtlas {
    */
   private boolean canGoOn(Predicate<Machine> spared, Predicate<Machine> states) {
     Predicate<Machine> disks = spared.and(FaultAtlas::isSound);
-    Configuration latest = stage.oracle().latest().configuration();
+    Configuration latest = context.oracle().latest().configuration();
     Predicate<Machine> know =
         one -> one.disk().facts().range().configuration().number() >= latest.number();
     return undecided().stream().allMatch(next -> suffice(next, disks))

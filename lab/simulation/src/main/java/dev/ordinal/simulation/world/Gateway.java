@@ -10,27 +10,27 @@ import java.util.List;
  * they ask a node arrives at once; whoever wants it to take a while asks later.
  */
 public final class Gateway {
-  private final Stage stage;
+  private final RunContext context;
   private final Clients clients;
 
-  Gateway(Stage stage, Clients clients) {
-    this.stage = stage;
+  Gateway(RunContext context, Clients clients) {
+    this.context = context;
     this.clients = clients;
   }
 
   /** Moments since the run began. */
   public long now() {
-    return stage.now();
+    return context.now();
   }
 
   /** Lets {@code then} happen in {@code delay} moments. */
   public void after(long delay, Runnable then) {
-    stage.after(delay, then);
+    context.after(delay, then);
   }
 
   /** Whether faults are over, and everybody has to be served soon. */
   public boolean isCalm() {
-    return stage.isCalm();
+    return context.isCalm();
   }
 
   /** The nodes that clients can turn to. */
@@ -69,7 +69,7 @@ public final class Gateway {
     Machine machine = clients.machine(node);
     if (machine != null && machine.isUp()) {
       clients.countBegun();
-      long deadline = now() + stage.conditions().load().patience();
+      long deadline = now() + context.conditions().load().patience();
       clients.read(asker, machine, new Reading(ticket, Duration.ZERO, 0, deadline));
     }
   }

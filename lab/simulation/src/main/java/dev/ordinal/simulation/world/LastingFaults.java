@@ -12,13 +12,13 @@ final class LastingFaults {
   private static final long SECOND = 1_000 * Conditions.MILLISECOND;
   private static final long FOR_EVER = 1_000_000 * SECOND;
 
-  private final Stage stage;
+  private final RunContext context;
   private final Chance chance;
   private final Machines machines;
   private final Network network;
 
-  LastingFaults(Stage stage, Chance chance, Machines machines) {
-    this.stage = stage;
+  LastingFaults(RunContext context, Chance chance, Machines machines) {
+    this.context = context;
     this.chance = chance;
     this.machines = machines;
     this.network = machines.network();
@@ -32,7 +32,7 @@ final class LastingFaults {
   }
 
   void inject(Machine machine, LastingFault fault) {
-    stage.fault(machine.number(), fault);
+    context.fault(machine.number(), fault);
     int node = machine.node();
     switch (fault) {
       case DEAD -> kill(machine);
@@ -64,12 +64,12 @@ final class LastingFaults {
 
   private void restartAgainAndAgain(Machine machine) {
     kill(machine);
-    stage.after(chance.between(0L, SECOND), machine::start);
-    stage.after(chance.between(2 * SECOND, 10 * SECOND), () -> restartAgainAndAgain(machine));
+    context.after(chance.between(0L, SECOND), machine::start);
+    context.after(chance.between(2 * SECOND, 10 * SECOND), () -> restartAgainAndAgain(machine));
   }
 
   private void crawl(Machine machine) {
-    long usual = stage.conditions().lasting().usualSync();
+    long usual = context.conditions().lasting().usualSync();
     machine.writes().slowDownForGood(usual + chance.pick(1, 3, 7, 10, 30, 100) * SECOND / 10);
   }
 

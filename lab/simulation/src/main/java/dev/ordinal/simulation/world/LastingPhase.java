@@ -23,20 +23,21 @@ final class LastingPhase {
   /** The time in which the leadership must settle, as a multiple of the time for one write. */
   private static final int SETTLING_LIMITS = 6;
 
-  private final Stage stage;
+  private final RunContext context;
   private final Chance chance;
   private final Machines machines;
   private final Clients clients;
   private final FaultAtlas atlas;
   private final Conditions.Lasting conditions;
 
-  LastingPhase(Stage stage, Chance chance, Machines machines, Clients clients, FaultAtlas atlas) {
-    this.stage = stage;
+  LastingPhase(
+      RunContext context, Chance chance, Machines machines, Clients clients, FaultAtlas atlas) {
+    this.context = context;
     this.chance = chance;
     this.machines = machines;
     this.clients = clients;
     this.atlas = atlas;
-    this.conditions = stage.conditions().lasting();
+    this.conditions = context.conditions().lasting();
   }
 
   /** All nodes must be running. */
@@ -45,7 +46,7 @@ final class LastingPhase {
     machines.network().setDistance(conditions.usualDelay());
     machines.forEach(machine -> machine.writes().slowDownForGood(conditions.usualSync()));
     List<Canary> canaries =
-        Stream.generate(() -> new Canary(stage, chance.split(), machines, clients))
+        Stream.generate(() -> new Canary(context, chance.split(), machines, clients))
             .limit(chance.pick(1, 1, 3))
             .toList();
     if (conditions.healsFirst() && (conditions.slowBefore() || conditions.onlyLeaderDies())) {
@@ -58,7 +59,7 @@ final class LastingPhase {
 
   private List<Machine> killLeader() {
     List<Machine> others = machines.stream().filter(machine -> !machine.leads()).toList();
-    LastingFaults faults = new LastingFaults(stage, chance.split(), machines);
+    LastingFaults faults = new LastingFaults(context, chance.split(), machines);
     machines.stream().filter(Machine::leads).forEach(one -> faults.inject(one, LastingFault.DEAD));
     return others;
   }
@@ -69,7 +70,7 @@ final class LastingPhase {
     boolean spared = leader != null && !chance.oneIn(4) && atlas.maySpare(leader);
     List<Machine> eligible = machines.stream().filter(one -> !spared || one != leader).toList();
     List<Machine> majority = atlas.drawCore(chance, eligible);
-    LastingFaults faults = new LastingFaults(stage, chance.split(), machines);
+    LastingFaults faults = new LastingFaults(context, chance.split(), machines);
     List.copyOf(machines).stream()
         .filter(one -> !majority.contains(one))
         .forEach(faults::injectAny);
@@ -96,11 +97,11 @@ final class LastingPhase {
 
   private void demandProgress(List<Canary> canaries, long limit) {
     long steady = 2 * SECOND + 4 * sync();
-    long deadline = stage.now() + SETTLING_LIMITS * limit;
-    long end = stage.now();
+    long deadline = context.now() + SETTLING_LIMITS * limit;
+    long end = context.now();
     while (canaries.stream().anyMatch(canary -> canary.steadyFor() < steady)) {
       end += Conditions.TICK;
-      stage.runUntil(end);
+      context.runUntil(end);
       if (canaries.stream().anyMatch(canary -> canary.waited() > limit)) {
         throw new Violation(COMMITS, "no commit in %d ms%s".formatted(millis(limit), describe()));
       }

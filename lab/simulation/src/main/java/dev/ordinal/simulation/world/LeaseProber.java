@@ -11,36 +11,36 @@ import java.util.Map;
  * that relies on an expired lease does so only briefly.
  */
 final class LeaseProber implements Asker {
-  private final Stage stage;
+  private final RunContext context;
   private final List<Machine> machines;
   private final Clients clients;
 
   /** By ticket, what had been seen when the read began. */
   private final Map<Long, Long> seenBefore = new HashMap<>();
 
-  LeaseProber(Stage stage, List<Machine> machines, Clients clients) {
-    this.stage = stage;
+  LeaseProber(RunContext context, List<Machine> machines, Clients clients) {
+    this.context = context;
     this.machines = machines;
     this.clients = clients;
     ask();
   }
 
   private void ask() {
-    if (!stage.isCalm()) {
+    if (!context.isCalm()) {
       machines.stream().filter(Machine::leads).forEach(this::read);
-      stage.after(Conditions.TICK, this::ask);
+      context.after(Conditions.TICK, this::ask);
     }
   }
 
   private void read(Machine machine) {
     long ticket = clients.nextTicket();
-    seenBefore.put(ticket, stage.oracle().reads().seenThrough());
-    long deadline = stage.now() + Conditions.TICK;
+    seenBefore.put(ticket, context.oracle().reads().seenThrough());
+    long deadline = context.now() + Conditions.TICK;
     clients.read(this, machine, new Reading(ticket, Duration.ZERO, 0, deadline));
   }
 
   @Override
   public void show(long ticket, int number, long slot) {
-    stage.oracle().reads().onRead(number, seenBefore.getOrDefault(ticket, 0L), slot);
+    context.oracle().reads().onRead(number, seenBefore.getOrDefault(ticket, 0L), slot);
   }
 }

@@ -28,7 +28,7 @@ final class Machine {
   private static final long CATCH_UP_BYTES_MAX = 256;
 
   private final int node;
-  private final Stage stage;
+  private final RunContext context;
   private final Chance chance;
   private final Machines machines;
   private final VirtualDisk disk;
@@ -42,27 +42,27 @@ final class Machine {
   private boolean gone;
   private boolean stateHung;
 
-  Machine(int node, Stage stage, Chance chance, Machines machines, VirtualDisk disk) {
+  Machine(int node, RunContext context, Chance chance, Machines machines, VirtualDisk disk) {
     this.node = node;
-    this.stage = stage;
+    this.context = context;
     this.chance = chance;
     this.machines = machines;
     this.disk = disk;
-    Conditions conditions = stage.conditions();
-    this.writes = new WriteQueue(stage, chance.split(), disk);
+    Conditions conditions = context.conditions();
+    this.writes = new WriteQueue(context, chance.split(), disk);
     this.twin =
         new StateTwin(
             disk.number(),
             chance.split(),
             conditions.shell().flush(),
-            stage.oracle(),
-            stage.application().newState(disk.number()));
-    this.snapshots = new Snapshots(stage, chance.split(), this);
+            context.oracle(),
+            context.application().newState(disk.number()));
+    this.snapshots = new Snapshots(context, chance.split(), this);
     int drift = conditions.shell().driftPercent();
     int percent = 100 + chance.pick(-drift, drift);
     this.tickLength = Conditions.TICK * percent / 100;
-    this.clock = new MachineClock(stage, percent);
-    stage.after(chance.between(0L, tickLength), this::tick);
+    this.clock = new MachineClock(context, percent);
+    context.after(chance.between(0L, tickLength), this::tick);
   }
 
   /** The number under which others know it. */
@@ -173,10 +173,10 @@ final class Machine {
       twin.crash();
       return;
     }
-    stage.oracle().onStart(number(), recovered);
+    context.oracle().onStart(number(), recovered);
     machines.witnesses().onStart(this);
-    stage.trace().surroundings(stage.now(), number(), "start");
-    ReplicaProcess started = new ReplicaProcess(stage, chance.split(), this, recovered);
+    context.trace().surroundings(context.now(), number(), "start");
+    ReplicaProcess started = new ReplicaProcess(context, chance.split(), this, recovered);
     process = started;
     writes.open(started);
     machines.network().makeConnections(node);
@@ -186,7 +186,7 @@ final class Machine {
     try {
       RecoveredState found = disk.open();
       RecoveredState recovered = new Recovery(disk, replay).run(found);
-      stage.rarePaths().started(node, found, recovered);
+      context.rarePaths().started(node, found, recovered);
       return recovered;
     } catch (StateMismatch e) {
       throw new Violation("a restart finds log and state that belong together", e);
@@ -204,20 +204,20 @@ final class Machine {
   boolean endsBeforeStep() {
     boolean ends = strikeBeforeStep();
     if (ends) {
-      crash(SimulatedFault.CRASH_AT_A_DISK_STEP, stage.conditions().crashPoint().crashKeeps());
+      crash(SimulatedFault.CRASH_AT_A_DISK_STEP, context.conditions().crashPoint().crashKeeps());
     }
     return ends;
   }
 
   /** The same while no process runs yet, so that it does not start. */
   boolean strikeBeforeStep() {
-    return !stage.isCalm() && stage.crashSteps().strikeBeforeNext(number());
+    return !context.isCalm() && context.crashSteps().strikeBeforeNext(number());
   }
 
   private void crash(SimulatedFault why, int writesKept) {
     ReplicaProcess ending = process;
     if (ending != null) {
-      stage.fault(number(), why);
+      context.fault(number(), why);
       ending.end();
       process = null;
       writes.crash(writesKept);
@@ -241,7 +241,7 @@ final class Machine {
 
   void pause() {
     if (process != null) {
-      stage.fault(number(), SimulatedFault.PAUSE);
+      context.fault(number(), SimulatedFault.PAUSE);
       process.pause();
     }
   }
@@ -254,7 +254,7 @@ final class Machine {
 
   /** As {@link #pause}, and a clock stands still meanwhile. */
   void suspend() {
-    stage.fault(number(), SimulatedFault.SUSPENSION);
+    context.fault(number(), SimulatedFault.SUSPENSION);
     clock.suspend();
     if (process != null) {
       process.pause();
@@ -276,7 +276,7 @@ final class Machine {
 
   /** Whether the process ends before its next effect. */
   boolean crashesNow() {
-    return stage.strikes(chance, stage.conditions().shell().crashAtEffect());
+    return context.strikes(chance, context.conditions().shell().crashAtEffect());
   }
 
   void post(Event event) {
@@ -294,19 +294,19 @@ final class Machine {
   private void tick() {
     if (process != null && process.isAwake()) {
       process.post(new Event.Tick());
-      process.post(new Event.DeadlinesCame(stage.now()));
+      process.post(new Event.DeadlinesCame(context.now()));
       process.post(new Event.Compactable(twin.durableSlot()));
     }
     if (!gone) {
-      stage.after(tickLength, this::tick);
+      context.after(tickLength, this::tick);
     }
   }
 
   /** A reader with its own pace. */
   void sendDecided(Action.SendDecided request) {
     int asked = boot;
-    stage.after(
-        stage.delay(chance, stage.conditions().storage().reportMax()),
+    context.after(
+        context.delay(chance, context.conditions().storage().reportMax()),
         () -> {
           if (asked == boot && process != null) {
             read(request);
@@ -317,19 +317,19 @@ final class Machine {
   private void read(Action.SendDecided request) {
     List<LoggedEntry> entries;
     long bytesMax =
-        stage.conditions().lasting().lasting()
+        context.conditions().lasting().lasting()
             ? DriverSettings.DEFAULT.catchUpBytesMax()
             : CATCH_UP_BYTES_MAX;
     try {
       entries = disk.read(request.from(), request.through(), bytesMax);
     } catch (LogFailure damage) {
-      stage.rarePaths().note(RarePath.DAMAGE_FOUND_FOR_ANOTHER, true);
+      context.rarePaths().note(RarePath.DAMAGE_FOUND_FOR_ANOTHER, true);
       machines.renew(node);
       return;
     }
     if (!entries.isEmpty()) {
       Message catchUp = new Message.CatchUp(entries, request.through());
-      stage.oracle().onLeave(number(), catchUp);
+      context.oracle().onLeave(number(), catchUp);
       machines.network().send(node, request.to(), catchUp);
     }
   }

@@ -14,7 +14,7 @@ final class MachineClock {
   private static final long MOMENTS_PER_MILLI = 1_000_000 / NANOS_PER_MOMENT;
   private static final long NEVER = -1;
 
-  private final Stage stage;
+  private final RunContext context;
 
   /** How many moments it takes for what is 100 here. */
   private final int percent;
@@ -25,19 +25,19 @@ final class MachineClock {
   private long suspendedSince = NEVER;
   private long setAhead;
 
-  MachineClock(Stage stage, int percent) {
-    this.stage = stage;
+  MachineClock(RunContext context, int percent) {
+    this.context = context;
     this.percent = percent;
   }
 
   Clocks clocks() {
     return new Clocks(
         () -> local(awake()) * NANOS_PER_MOMENT,
-        () -> (local(stage.now()) + setAhead) / MOMENTS_PER_MILLI);
+        () -> (local(context.now()) + setAhead) / MOMENTS_PER_MILLI);
   }
 
   private long awake() {
-    return (isSuspended() ? suspendedSince : stage.now()) - suspended;
+    return (isSuspended() ? suspendedSince : context.now()) - suspended;
   }
 
   private long local(long moments) {
@@ -54,11 +54,11 @@ final class MachineClock {
   }
 
   void suspend() {
-    suspendedSince = isSuspended() ? suspendedSince : stage.now();
+    suspendedSince = isSuspended() ? suspendedSince : context.now();
   }
 
   void wakeUp() {
-    suspended = stage.now() - awake();
+    suspended = context.now() - awake();
     suspendedSince = NEVER;
   }
 

@@ -12,7 +12,7 @@ import java.util.List;
  * in its place. As a list, those of nodes 1, 2, … as they are now.
  */
 final class Machines extends AbstractList<Machine> {
-  private final Stage stage;
+  private final RunContext context;
   private final Chance chance;
   private final Asker callers;
   private final Network network;
@@ -21,10 +21,10 @@ final class Machines extends AbstractList<Machine> {
   private final List<Machine> now = new ArrayList<>();
 
   /** {@code disks} is the oracle's account of all disks that there ever were. */
-  Machines(Stage stage, Chance chance, Asker callers, List<DurableLog> disks) {
-    this.stage = stage;
+  Machines(RunContext context, Chance chance, Asker callers, List<DurableLog> disks) {
+    this.context = context;
     this.callers = callers;
-    this.network = new Network(stage, chance.split(), this);
+    this.network = new Network(context, chance.split(), this);
     this.chance = chance.split();
     this.disks = disks;
   }
@@ -89,7 +89,7 @@ final class Machines extends AbstractList<Machine> {
   private Machine build(int node, Configuration first) {
     DurableLog facts = new DurableLog(first);
     disks.add(facts);
-    VirtualDisk disk = new VirtualDisk(disks.size(), first, facts, stage.oracle());
-    return new Machine(node, stage, chance.split(), this, disk);
+    VirtualDisk disk = new VirtualDisk(disks.size(), first, facts, context.oracle());
+    return new Machine(node, context, chance.split(), this, disk);
   }
 }

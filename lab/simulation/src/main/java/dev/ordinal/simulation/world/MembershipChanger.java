@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * transfers the lead. It also loses disks, but never so many that the group could not continue.
  */
 final class MembershipChanger implements Asker {
-  private final Stage stage;
+  private final RunContext context;
   private final Chance chance;
   private final Machines machines;
   private final Clients clients;
@@ -27,16 +27,16 @@ final class MembershipChanger implements Asker {
   private @Nullable Configuration lastAsked;
 
   MembershipChanger(
-      Stage stage, Chance chance, Machines machines, Clients clients, FaultAtlas atlas) {
-    this.stage = stage;
+      RunContext context, Chance chance, Machines machines, Clients clients, FaultAtlas atlas) {
+    this.context = context;
     this.chance = chance;
     this.machines = machines;
     this.clients = clients;
     this.atlas = atlas;
-    Conditions.Changes changes = stage.conditions().changes();
-    stage.repeat(chance, changes.change(), this::change);
-    stage.repeat(chance, changes.wipe(), this::wipe);
-    stage.repeat(chance, changes.transfer(), this::transfer);
+    Conditions.Changes changes = context.conditions().changes();
+    context.repeat(chance, changes.change(), this::change);
+    context.repeat(chance, changes.wipe(), this::wipe);
+    context.repeat(chance, changes.transfer(), this::transfer);
   }
 
   private void change() {
@@ -52,7 +52,7 @@ final class MembershipChanger implements Asker {
     if (!dryRun) {
       atlas.onAsked(next);
     }
-    stage.fault(machine.number(), SimulatedFault.CHANGE_OF_MEMBERS);
+    context.fault(machine.number(), SimulatedFault.CHANGE_OF_MEMBERS);
     long ticket = clients.start(this, machine);
     machine.post(new Event.Reconfigure(ticket, next, dryRun));
   }
@@ -60,7 +60,7 @@ final class MembershipChanger implements Asker {
   private void transfer() {
     Machine machine = leaderOrAny();
     long ticket = clients.start(this, machine);
-    stage.fault(machine.number(), SimulatedFault.HANDOVER);
+    context.fault(machine.number(), SimulatedFault.HANDOVER);
     machine.post(new Event.TransferRequested(ticket, chance.pick(machines).node()));
   }
 
@@ -79,7 +79,7 @@ final class MembershipChanger implements Asker {
       if (what == 0) {
         seats.remove(machine.node());
       } else {
-        int priority = stage.conditions().changes().priorities() ? chance.between(0, 2) : 0;
+        int priority = context.conditions().changes().priorities() ? chance.between(0, 2) : 0;
         Role role = what < 3 ? Role.LEARNER : Role.VOTER;
         seats.put(
             machine.node(), new Member(machine.node(), role, priority, machine.incarnation(), ""));

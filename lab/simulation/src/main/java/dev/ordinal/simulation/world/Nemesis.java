@@ -11,7 +11,7 @@ final class Nemesis {
   /** One crash in so many damages a state. */
   private static final int DAMAGES = 8;
 
-  private final Stage stage;
+  private final RunContext context;
   private final Chance chance;
   private final List<Machine> machines;
   private final Network network;
@@ -20,36 +20,41 @@ final class Nemesis {
   /** A fault has plans with the links: others leave them alone. */
   private boolean linksTaken;
 
-  Nemesis(Stage stage, Chance chance, List<Machine> machines, Network network, FaultAtlas atlas) {
-    this.stage = stage;
+  Nemesis(
+      RunContext context,
+      Chance chance,
+      List<Machine> machines,
+      Network network,
+      FaultAtlas atlas) {
+    this.context = context;
     this.chance = chance;
     this.machines = machines;
     this.network = network;
     this.atlas = atlas;
-    Conditions.Faults faults = stage.conditions().faults();
-    stage.repeat(chance, faults.crash(), this::crash);
-    stage.repeat(chance, faults.powerCut(), this::cutPower);
-    stage.repeat(chance, faults.pause(), this::pause);
-    stage.repeat(chance, faults.suspension(), this::suspend);
-    stage.repeat(chance, faults.clockSet(), this::setClock);
-    stage.repeat(chance, faults.cutLinks(), this::cutLinks);
-    stage.repeat(chance, faults.silence(), this::silence);
-    stage.repeat(chance, faults.bridge(), this::bridge);
-    stage.repeat(chance, faults.slowDisk(), this::slowDisk);
-    stage.repeat(chance, faults.syncError(), () -> chance.pick(machines).writes().failNext());
-    stage.repeat(chance, faults.rot(), this::rot);
-    stage.repeat(chance, faults.snapshot(), this::fetchSnapshot);
+    Conditions.Faults faults = context.conditions().faults();
+    context.repeat(chance, faults.crash(), this::crash);
+    context.repeat(chance, faults.powerCut(), this::cutPower);
+    context.repeat(chance, faults.pause(), this::pause);
+    context.repeat(chance, faults.suspension(), this::suspend);
+    context.repeat(chance, faults.clockSet(), this::setClock);
+    context.repeat(chance, faults.cutLinks(), this::cutLinks);
+    context.repeat(chance, faults.silence(), this::silence);
+    context.repeat(chance, faults.bridge(), this::bridge);
+    context.repeat(chance, faults.slowDisk(), this::slowDisk);
+    context.repeat(chance, faults.syncError(), () -> chance.pick(machines).writes().failNext());
+    context.repeat(chance, faults.rot(), this::rot);
+    context.repeat(chance, faults.snapshot(), this::fetchSnapshot);
     watchForDead();
   }
 
   /** How long one fault lasts. */
   private long lasting() {
-    return chance.between(1L, stage.conditions().faults().lastingMax()) * Conditions.TICK;
+    return chance.between(1L, context.conditions().faults().lastingMax()) * Conditions.TICK;
   }
 
   /** A supervisor restarts whatever has ended, sooner or later. */
   private void watchForDead() {
-    stage.unlessCalm(
+    context.unlessCalm(
         lasting(),
         () -> {
           machines.stream().filter(machine -> !machine.isUp()).forEach(Machine::start);
@@ -81,14 +86,14 @@ final class Nemesis {
   }
 
   private void fetchSnapshot(Machine machine, Machine from) {
-    stage.fault(machine.number(), SimulatedFault.NEEDLESS_SNAPSHOT);
+    context.fault(machine.number(), SimulatedFault.NEEDLESS_SNAPSHOT);
     machine.snapshots().fetch(from.node(), 1);
   }
 
   private void rot() {
     Machine machine = victim();
     if (atlas.maySpare(machine)) {
-      stage.fault(machine.number(), SimulatedFault.ROTTEN_ENTRY);
+      context.fault(machine.number(), SimulatedFault.ROTTEN_ENTRY);
       machine.disk().rot(chance);
     }
   }
@@ -103,31 +108,31 @@ final class Nemesis {
   private void pause() {
     Machine machine = victim();
     machine.pause();
-    stage.unlessCalm(lasting(), machine::resume);
+    context.unlessCalm(lasting(), machine::resume);
   }
 
   private void suspend() {
     Machine machine = victim();
     machine.suspend();
-    stage.unlessCalm(lasting(), machine::wakeUp);
+    context.unlessCalm(lasting(), machine::wakeUp);
   }
 
   private void setClock() {
     Machine machine = victim();
-    stage.fault(machine.number(), SimulatedFault.CLOCK_SET);
+    context.fault(machine.number(), SimulatedFault.CLOCK_SET);
     machine.clock().set(chance.between(-timeout(), timeout()));
   }
 
   private void slowDisk() {
     Machine machine = victim();
-    stage.fault(machine.number(), SimulatedFault.SLOW_DISK);
+    context.fault(machine.number(), SimulatedFault.SLOW_DISK);
     long patience = chance.oneIn(2) ? timeout() : 0;
-    machine.writes().slowDown(stage.now() + patience + lasting());
+    machine.writes().slowDown(context.now() + patience + lasting());
   }
 
   /** As long as a leader waits for its disk, and a follower for its leader. */
   private long timeout() {
-    return stage.conditions().group().settings().timing().electionTicksMax() * Conditions.TICK;
+    return context.conditions().group().settings().timing().electionTicksMax() * Conditions.TICK;
   }
 
   private void cutLinks() {
@@ -142,7 +147,7 @@ final class Nemesis {
       case 4 -> slowLinks(victim().node());
       default -> cutAtRandom();
     }
-    stage.unlessCalm(
+    context.unlessCalm(
         lasting(),
         () -> {
           if (!linksTaken) {
@@ -152,7 +157,7 @@ final class Nemesis {
   }
 
   private void isolate(int member, boolean outgoing, boolean both) {
-    stage.fault(member, both ? SimulatedFault.ISOLATION : SimulatedFault.ONE_WAY_ISOLATION);
+    context.fault(member, both ? SimulatedFault.ISOLATION : SimulatedFault.ONE_WAY_ISOLATION);
     network.isolate(member, outgoing);
     if (both) {
       network.isolate(member, !outgoing);
@@ -164,13 +169,14 @@ final class Nemesis {
 
   /** Messages to {@code member} arrive late, and soon none of its own messages arrive at all. */
   private void slowLinks(int member) {
-    stage.fault(member, SimulatedFault.SLOW_LINKS);
+    context.fault(member, SimulatedFault.SLOW_LINKS);
     network.slowDown(member, chance.between(timeout() / 2, timeout()));
-    stage.unlessCalm(chance.between(0L, 2 * Conditions.TICK), () -> network.isolate(member, true));
+    context.unlessCalm(
+        chance.between(0L, 2 * Conditions.TICK), () -> network.isolate(member, true));
   }
 
   private void split() {
-    stage.fault(0, SimulatedFault.PARTITION);
+    context.fault(0, SimulatedFault.PARTITION);
     List<Integer> side = new ArrayList<>();
     for (Machine machine : machines) {
       if (chance.oneIn(2)) {
@@ -186,7 +192,7 @@ final class Nemesis {
   }
 
   private void cutAtRandom() {
-    stage.fault(0, SimulatedFault.PARTIAL_PARTITION);
+    context.fault(0, SimulatedFault.PARTIAL_PARTITION);
     for (Machine from : machines) {
       for (Machine to : machines) {
         network.setCut(from.node(), to.node(), chance.oneIn(3));
@@ -203,7 +209,7 @@ final class Nemesis {
       return;
     }
     int leader = chance.pick(leaders).node();
-    stage.fault(leader, SimulatedFault.SILENCED_LEADER);
+    context.fault(leader, SimulatedFault.SILENCED_LEADER);
     linksTaken = true;
     network.healAll();
     network.isolate(leader, true);
@@ -211,7 +217,7 @@ final class Nemesis {
     if (chance.oneIn(2)) {
       network.breakConnections(leader);
     }
-    stage.unlessCalm(
+    context.unlessCalm(
         2 * timeout(),
         () -> {
           linksTaken = false;
@@ -232,13 +238,13 @@ final class Nemesis {
     Machine leader = chance.pick(leaders);
     Machine follower = chance.pick(machines.stream().filter(one -> one != leader).toList());
     long phase = timeout() / 2;
-    stage.fault(leader.number(), SimulatedFault.BRIDGE);
+    context.fault(leader.number(), SimulatedFault.BRIDGE);
     linksTaken = true;
     connectOnly(leader, follower);
-    stage.unlessCalm(phase, leader::pause);
-    stage.unlessCalm(3 * phase, () -> connectRest(leader, follower));
+    context.unlessCalm(phase, leader::pause);
+    context.unlessCalm(3 * phase, () -> connectRest(leader, follower));
     long wake = chance.between(4 * phase, 9 * phase);
-    stage.unlessCalm(
+    context.unlessCalm(
         wake,
         () -> {
           connectOnly(leader, follower);
@@ -251,7 +257,7 @@ final class Nemesis {
             fetchSnapshot(leader, follower);
           }
         });
-    stage.unlessCalm(
+    context.unlessCalm(
         wake + 2 * phase,
         () -> {
           linksTaken = false;

@@ -14,7 +14,7 @@ final class Network {
 
   private static final int LATE_COPIES = 3;
 
-  private final Stage stage;
+  private final RunContext context;
   private final Chance chance;
   private final Conditions.Wire conditions;
   private final Machines machines;
@@ -28,12 +28,12 @@ final class Network {
   /** What every message takes longer, whatever else is healed. */
   private long distance;
 
-  Network(Stage stage, Chance chance, Machines machines) {
-    this.stage = stage;
+  Network(RunContext context, Chance chance, Machines machines) {
+    this.context = context;
     this.chance = chance;
-    this.conditions = stage.conditions().wire();
+    this.conditions = context.conditions().wire();
     this.machines = machines;
-    this.members = stage.conditions().nodes();
+    this.members = context.conditions().nodes();
     this.cut = new boolean[members + 1][members + 1];
     this.promiseless = new boolean[members + 1][members + 1];
     this.narrow = new boolean[members + 1][members + 1];
@@ -100,10 +100,10 @@ final class Network {
     }
     machines.witnesses().onMessage(machines.of(from));
     deliver(from, to, message);
-    if (isRare(message) && conditions.late() > 0 && !stage.isCalm()) {
+    if (isRare(message) && conditions.late() > 0 && !context.isCalm()) {
       for (int copy = 1; copy <= LATE_COPIES; copy++) {
         long delay = chance.between(0L, conditions.lateMax());
-        stage.after(delay, () -> machines.of(to).post(new Event.Received(from, message)));
+        context.after(delay, () -> machines.of(to).post(new Event.Received(from, message)));
       }
     }
     if (strikes(SimulatedFault.REPEATED_MESSAGE, conditions.duplication())) {
@@ -112,9 +112,9 @@ final class Network {
   }
 
   private boolean strikes(SimulatedFault fault, int perMillion) {
-    boolean struck = stage.strikes(chance, perMillion);
+    boolean struck = context.strikes(chance, perMillion);
     if (struck) {
-      stage.coverage().fault(fault);
+      context.coverage().fault(fault);
     }
     return struck;
   }
@@ -137,15 +137,15 @@ final class Network {
   }
 
   private void deliver(int from, int to, Message message) {
-    long delay = stage.delay(chance, conditions.delayMax()) + distance + slowdown[to];
+    long delay = context.delay(chance, conditions.delayMax()) + distance + slowdown[to];
     if (strikes(SimulatedFault.LATE_MESSAGE, conditions.late())) {
       delay = chance.between(0L, conditions.lateMax());
     }
     if (conditions.inOrder()) {
-      delay = Math.max(delay, lastArrival[from][to] - stage.now());
-      lastArrival[from][to] = stage.now() + delay;
+      delay = Math.max(delay, lastArrival[from][to] - context.now());
+      lastArrival[from][to] = context.now() + delay;
     }
-    stage.after(delay, () -> machines.of(to).post(new Event.Received(from, message)));
+    context.after(delay, () -> machines.of(to).post(new Event.Received(from, message)));
   }
 
   /** The process of {@code started} and those it reaches learn of each other. */
@@ -153,8 +153,8 @@ final class Network {
     for (int member = 1; member <= members; member++) {
       if (member != started && connects(member, started)) {
         int other = member;
-        long delay = stage.delay(chance, conditions.delayMax());
-        stage.after(
+        long delay = context.delay(chance, conditions.delayMax());
+        context.after(
             delay,
             () -> {
               machines.of(started).post(new Event.PeerMet(other));
@@ -169,8 +169,8 @@ final class Network {
     for (int member = 1; member <= members; member++) {
       if (member != ended && strikes(SimulatedFault.BROKEN_CONNECTION, conditions.lostHint())) {
         int told = member;
-        stage.after(
-            stage.delay(chance, conditions.delayMax()),
+        context.after(
+            context.delay(chance, conditions.delayMax()),
             () -> machines.of(told).post(new Event.PeerLost(ended)));
       }
     }

@@ -15,7 +15,7 @@ final class ReadPath {
   /** {@code time} is that of the world, which no replica knows. */
   private record Asked(Clocks.Moment when, long time, long missingMax) {}
 
-  private final Stage stage;
+  private final RunContext context;
   private final Machine machine;
   private final ReplicaProcess process;
   private final ApplyQueue applying;
@@ -25,8 +25,8 @@ final class ReadPath {
   /** When the question left that was answered so. */
   private final Map<RequestAnswer.ReadableAt, Long> askedAt = new HashMap<>();
 
-  ReadPath(Stage stage, Machine machine, ReplicaProcess process, ApplyQueue applying) {
-    this.stage = stage;
+  ReadPath(RunContext context, Machine machine, ReplicaProcess process, ApplyQueue applying) {
+    this.context = context;
     this.machine = machine;
     this.process = process;
     this.applying = applying;
@@ -36,15 +36,15 @@ final class ReadPath {
   void read(Reading reading) {
     RequestAnswer.ReadableAt known =
         freshness.within(reading.ageMax(), word -> applying.shows(word, reading.missingMax()));
-    long now = stage.now();
+    long now = context.now();
     if (known != null) {
       long since = now - machine.clock().moments(reading.ageMax());
       long when = askedAt.getOrDefault(known, 0L);
-      stage.oracle().boundedReads().onBelieved(machine.number(), when, since);
+      context.oracle().boundedReads().onBelieved(machine.number(), when, since);
       applying.read(reading.ticket(), known, reading.missingMax());
     } else {
       asked.put(reading.ticket(), new Asked(freshness.now(), now, reading.missingMax()));
-      stage.oracle().onReadRequested(reading.ticket());
+      context.oracle().onReadRequested(reading.ticket());
       process.post(new Event.ReadRequested(reading.ticket(), reading.deadline()));
     }
   }

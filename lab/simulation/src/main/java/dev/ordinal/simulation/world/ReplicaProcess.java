@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * effect after the other, each of which may be its last.
  */
 final class ReplicaProcess {
-  private final Stage stage;
+  private final RunContext context;
   private final Chance chance;
   private final Machine machine;
   private final Replica replica;
@@ -39,11 +39,11 @@ final class ReplicaProcess {
   private boolean ended;
 
   /** {@code recovered} is what recovery made of the disk. */
-  ReplicaProcess(Stage stage, Chance chance, Machine machine, RecoveredState recovered) {
-    this.stage = stage;
+  ReplicaProcess(RunContext context, Chance chance, Machine machine, RecoveredState recovered) {
+    this.context = context;
     this.chance = chance;
     this.machine = machine;
-    var group = stage.conditions().group();
+    var group = context.conditions().group();
     this.replica =
         new Replica(
             machine.node(),
@@ -54,10 +54,10 @@ final class ReplicaProcess {
             chance.generator());
     this.lease = LeaseClock.of(machine.clock().clocks(), group.settings().timing());
     this.outbox =
-        new Outbox(machine, stage.oracle(), machine.machines().network(), recovered.writeGroup());
+        new Outbox(machine, context.oracle(), machine.machines().network(), recovered.writeGroup());
     this.applying =
-        new ApplyQueue(stage, chance.split(), machine, machine.machines().callers(), this);
-    this.gateway = new ReadPath(stage, machine, this, applying);
+        new ApplyQueue(context, chance.split(), machine, machine.machines().callers(), this);
+    this.gateway = new ReadPath(context, machine, this, applying);
   }
 
   ReplicaView view() {
@@ -125,8 +125,8 @@ final class ReplicaProcess {
   private void scheduleTurn() {
     if (!turnDue) {
       turnDue = true;
-      stage.after(
-          stage.delay(chance, stage.conditions().shell().turnMax()),
+      context.after(
+          context.delay(chance, context.conditions().shell().turnMax()),
           () -> {
             turnDue = false;
             turn();
@@ -150,17 +150,17 @@ final class ReplicaProcess {
     }
     ReplicaView.Role role = replica.view().role();
     for (Event event : events) {
-      stage.trace().event(stage.now(), machine.number(), event);
+      context.trace().event(context.now(), machine.number(), event);
       if (event instanceof Event.Persisted(long group)) {
         outbox.release(group);
         applying.release(group);
       }
     }
     List<Action> effects = step(events);
-    stage.coverage().step(role, replica.view().role(), events);
-    stage.rarePaths().took(events, replica.view());
-    stage.rarePaths().wanted(machine.number(), role, replica, effects);
-    stage
+    context.coverage().step(role, replica.view().role(), events);
+    context.rarePaths().took(events, replica.view());
+    context.rarePaths().wanted(machine.number(), role, replica, effects);
+    context
         .oracle()
         .onStep(new ReplicaStep(machine.number(), machine.boot(), events, replica.view(), effects));
     perform(effects);
@@ -170,7 +170,7 @@ final class ReplicaProcess {
   }
 
   private List<Event> take() {
-    int count = chance.between(1, stage.conditions().shell().turnEventsMax());
+    int count = chance.between(1, context.conditions().shell().turnEventsMax());
     List<Event> events = new ArrayList<>();
     while (!inbox.isEmpty() && events.size() < count) {
       events.add(inbox.remove());
@@ -195,8 +195,8 @@ final class ReplicaProcess {
         machine.crash(SimulatedFault.CRASH_BETWEEN_TWO_EFFECTS);
         return;
       }
-      stage.coverage().effect(effect);
-      stage.trace().effect(stage.now(), machine.number(), effect);
+      context.coverage().effect(effect);
+      context.trace().effect(context.now(), machine.number(), effect);
       perform(effect);
     }
   }

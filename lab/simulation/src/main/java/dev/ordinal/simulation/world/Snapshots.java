@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class Snapshots {
   private static final int CRASHES_BETWEEN_STEPS = 250_000;
 
-  private final Stage stage;
+  private final RunContext context;
   private final Chance chance;
   private final Machine machine;
 
@@ -31,8 +31,8 @@ final class Snapshots {
   private @Nullable Snapshot staged;
   private boolean fetching;
 
-  Snapshots(Stage stage, Chance chance, Machine machine) {
-    this.stage = stage;
+  Snapshots(RunContext context, Chance chance, Machine machine) {
+    this.context = context;
     this.chance = chance;
     this.machine = machine;
   }
@@ -53,23 +53,23 @@ final class Snapshots {
   private void take(int from, long slot) {
     Machine source = machine.machines().of(from);
     boolean reached = source.isUp() && machine.machines().network().connects(from, machine.node());
-    if (!reached || stage.strikes(chance, stage.conditions().wire().loss())) {
+    if (!reached || context.strikes(chance, context.conditions().wire().loss())) {
       fetching = false;
       return;
     }
     Snapshot snapshot = new Snapshot(source.twin().checkpoint(), source.disk().range());
-    later(() -> stage(snapshot, slot));
-    if (stage.strikes(chance, stage.conditions().wire().duplication())) {
-      later(() -> stage(snapshot, slot));
+    later(() -> context(snapshot, slot));
+    if (context.strikes(chance, context.conditions().wire().duplication())) {
+      later(() -> context(snapshot, slot));
     }
   }
 
-  private void stage(Snapshot snapshot, long wanted) {
+  private void context(Snapshot snapshot, long wanted) {
     fetching = false;
     if (snapshot.point().slot() >= Math.max(wanted, snapshot.range().since()) && staged == null) {
       setStaged(snapshot);
       machine.crash(SimulatedFault.RESTART_FOR_A_SNAPSHOT);
-      if (stage.isCalm() || chance.oneIn(2)) {
+      if (context.isCalm() || chance.oneIn(2)) {
         machine.start();
       }
     }
@@ -78,8 +78,8 @@ final class Snapshots {
   /** Unless the process ends, or sleeps, before. */
   private void later(Runnable step) {
     int boot = machine.boot();
-    stage.after(
-        stage.delay(chance, stage.conditions().wire().lateMax() / 8),
+    context.after(
+        context.delay(chance, context.conditions().wire().lateMax() / 8),
         () -> {
           if (boot == machine.boot() && machine.isUp()) {
             step.run();
@@ -95,15 +95,15 @@ final class Snapshots {
       Installation next =
           Installation.of(
               recovered, machine.twin().durableSlot(), snapshot.point(), snapshot.range());
-      stage.rarePaths().installing(next);
+      context.rarePaths().installing(next);
       switch (next) {
         case Installation.Needless() -> setStaged(null);
         case Installation.LogFirst(var changes) ->
             machine.disk().write(recovered.writeGroup() + 1, changes);
         case Installation.StateNext() -> machine.twin().install(snapshot.state());
       }
-      if (machine.strikeBeforeStep() || stage.strikes(chance, CRASHES_BETWEEN_STEPS)) {
-        stage.fault(machine.number(), SimulatedFault.CRASH_WHILE_A_SNAPSHOT_IS_INSTALLED);
+      if (machine.strikeBeforeStep() || context.strikes(chance, CRASHES_BETWEEN_STEPS)) {
+        context.fault(machine.number(), SimulatedFault.CRASH_WHILE_A_SNAPSHOT_IS_INSTALLED);
         return false;
       }
       if (machine.twin().applied().equals(snapshot.point())) {
@@ -123,12 +123,12 @@ final class Snapshots {
       return;
     }
     fetching = true;
-    long pause = Conditions.TICK + stage.delay(chance, stage.conditions().wire().lateMax() / 8);
-    stage.after(
+    long pause = Conditions.TICK + context.delay(chance, context.conditions().wire().lateMax() / 8);
+    context.after(
         pause,
         () -> {
           fetching = false;
-          Machine source = machine.machines().of(chance.between(1, stage.conditions().nodes()));
+          Machine source = machine.machines().of(chance.between(1, context.conditions().nodes()));
           boolean reached =
               source.isUp() && machine.machines().network().connects(source.node(), machine.node());
           if (reached
@@ -136,7 +136,7 @@ final class Snapshots {
               && source.twin().applied().slot() >= machine.disk().base().slot()) {
             Snapshot snapshot = new Snapshot(source.twin().checkpoint(), source.disk().range());
             if (snapshot.point().slot() >= snapshot.range().since()) {
-              stage.rarePaths().note(RarePath.SNAPSHOT_FOR_A_LOST_STATE, true);
+              context.rarePaths().note(RarePath.SNAPSHOT_FOR_A_LOST_STATE, true);
               setStaged(snapshot);
             }
           }
@@ -147,6 +147,6 @@ final class Snapshots {
   private void setStaged(@Nullable Snapshot snapshot) {
     staged = snapshot;
     long slot = snapshot == null ? 0 : snapshot.point().slot();
-    stage.oracle().logBehindState().onStaged(machine.number(), slot);
+    context.oracle().logBehindState().onStaged(machine.number(), slot);
   }
 }

@@ -23,7 +23,7 @@ public final class World {
   private static final int CALM_TIMEOUTS_MAX = 60;
 
   private final Conditions conditions;
-  private final Stage stage;
+  private final RunContext context;
   private final Machines machines;
   private final Clients clients;
   private final Chance chance;
@@ -44,12 +44,12 @@ public final class World {
     List<DurableLog> disks = new ArrayList<>();
     int windowMax = conditions.group().settings().window().countMax();
     Oracle oracle = new Oracle(first, windowMax, disks);
-    this.stage = new Stage(conditions, application, oracle, trace, coverage);
+    this.context = new RunContext(conditions, application, oracle, trace, coverage);
     if (hasLeases()) {
       oracle.allowLeases();
     }
-    this.clients = new Clients(stage);
-    this.machines = new Machines(stage, chance, clients, disks);
+    this.clients = new Clients(context);
+    this.machines = new Machines(context, chance, clients, disks);
     for (int node = 1; node <= conditions.nodes(); node++) {
       machines.add(node <= first.nodes().size() ? first : Configuration.NONE);
     }
@@ -58,7 +58,7 @@ public final class World {
 
   /** How many steps all disks have taken: where {@link Conditions.CrashPoint} can be. */
   public int diskSteps() {
-    return stage.crashSteps().taken();
+    return context.crashSteps().taken();
   }
 
   /** How many operations clients have completed before calm. */
@@ -67,12 +67,12 @@ public final class World {
   }
 
   public long ticks() {
-    return stage.now() / Conditions.TICK;
+    return context.now() / Conditions.TICK;
   }
 
   /** How many slots have been decided. */
   public long decided() {
-    return stage.oracle().decidedThrough();
+    return context.oracle().decidedThrough();
   }
 
   /** Throws {@link Violation} if an invariant does not hold, or calm brings no progress. */
@@ -80,21 +80,21 @@ public final class World {
     machines.forEach(Machine::start);
     loseTheMissing();
     clients.start(chance.split());
-    stage.application().start(new Gateway(stage, clients));
-    FaultAtlas atlas = new FaultAtlas(stage, machines);
-    Nemesis _ = new Nemesis(stage, chance.split(), machines, machines.network(), atlas);
-    MembershipChanger _ = new MembershipChanger(stage, chance.split(), machines, clients, atlas);
+    context.application().start(new Gateway(context, clients));
+    FaultAtlas atlas = new FaultAtlas(context, machines);
+    Nemesis _ = new Nemesis(context, chance.split(), machines, machines.network(), atlas);
+    MembershipChanger _ = new MembershipChanger(context, chance.split(), machines, clients, atlas);
     if (conditions.faults().silence() > 0) {
-      LeaseProber _ = new LeaseProber(stage, machines, clients);
+      LeaseProber _ = new LeaseProber(context, machines, clients);
     }
-    stage.runUntil(conditions.safetyTicks() * Conditions.TICK);
+    context.runUntil(conditions.safetyTicks() * Conditions.TICK);
     Conditions.Lasting lasting = conditions.lasting();
     List<Machine> healthy = calmDown(atlas, conditions.faults().coreOnly() && !lasting.lasting());
     if (!lasting.lasting() || lasting.healsFirst()) {
       demandProgress(healthy);
     }
     if (lasting.lasting()) {
-      new LastingPhase(stage, chance.split(), machines, clients, atlas).run();
+      new LastingPhase(context, chance.split(), machines, clients, atlas).run();
     }
   }
 
@@ -102,7 +102,7 @@ public final class World {
     int missing = conditions.comparison().missing();
     if (missing > 0) {
       long early = conditions.safetyTicks() * Conditions.TICK / 10;
-      stage.after(early, () -> machines.of(missing).wipe(SimulatedFault.LOST_DISK));
+      context.after(early, () -> machines.of(missing).wipe(SimulatedFault.LOST_DISK));
     }
   }
 
@@ -114,7 +114,7 @@ public final class World {
    * Heals the members that must make progress from now on. The others stay dead or partly cut off.
    */
   private List<Machine> calmDown(FaultAtlas atlas, boolean coreOnly) {
-    stage.calmDown();
+    context.calmDown();
     machines.network().healAll();
     machines.scrub();
     List<Machine> present = machines.stream().filter(machine -> !machine.isGone()).toList();
@@ -135,15 +135,15 @@ public final class World {
   }
 
   private void demandProgress(List<Machine> healthy) {
-    long deadline = stage.now() + calmTicksMax() * Conditions.TICK;
-    long end = stage.now();
+    long deadline = context.now() + calmTicksMax() * Conditions.TICK;
+    long end = context.now();
     while (!isSettled(healthy)) {
       end += Conditions.TICK;
       if (end > deadline) {
         throw new Violation(
             PROGRESS, "none within %d ticks: %s".formatted(calmTicksMax(), describe(healthy)));
       }
-      stage.runUntil(end);
+      context.runUntil(end);
     }
   }
 
@@ -157,11 +157,11 @@ public final class World {
    * nodes that are no members nobody demands anything.
    */
   private boolean isSettled(List<Machine> healthy) {
-    if (!clients.areContent() || !stage.application().isContent()) {
+    if (!clients.areContent() || !context.application().isContent()) {
       return false;
     }
     long leaders = 0;
-    Configuration last = stage.oracle().latest().configuration();
+    Configuration last = context.oracle().latest().configuration();
     for (Machine machine : healthy) {
       if (last.member(machine.node()) == null) {
         continue;
@@ -180,7 +180,7 @@ public final class World {
 
   private String describe(List<Machine> healthy) {
     StringBuilder text = new StringBuilder("clients content: " + clients.areContent());
-    text.append(", those of the application: ").append(stage.application().isContent());
+    text.append(", those of the application: ").append(context.application().isContent());
     healthy.forEach(machine -> text.append(machine.describe()));
     return text.toString();
   }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class WriteQueue {
   private static final int SYNCS_PER_MARK = 10;
 
-  private final Stage stage;
+  private final RunContext context;
   private final Chance chance;
   private final VirtualDisk disk;
   private final ArrayDeque<Action.Persist> waiting = new ArrayDeque<>();
@@ -29,8 +29,8 @@ final class WriteQueue {
 
   private long markSynced;
 
-  WriteQueue(Stage stage, Chance chance, VirtualDisk disk) {
-    this.stage = stage;
+  WriteQueue(RunContext context, Chance chance, VirtualDisk disk) {
+    this.context = context;
     this.chance = chance;
     this.disk = disk;
   }
@@ -48,7 +48,7 @@ final class WriteQueue {
   void crash(int kept) {
     epoch++;
     writer = null;
-    stage.rarePaths().ended(disk.number(), waiting.size(), kept);
+    context.rarePaths().ended(disk.number(), waiting.size(), kept);
     for (int i = 0; i < kept && !waiting.isEmpty(); i++) {
       Action.Persist persist = waiting.remove();
       disk.write(persist.writeGroup(), persist.changes());
@@ -90,7 +90,7 @@ final class WriteQueue {
 
   private void startNext() {
     int started = epoch;
-    stage.after(
+    context.after(
         syncTime(),
         () -> {
           if (started == epoch) {
@@ -103,8 +103,8 @@ final class WriteQueue {
     if (lastingSync > 0) {
       return syncsOfNextWrite() * chance.between(lastingSync * 9 / 10, lastingSync);
     }
-    long time = stage.delay(chance, conditions().syncMax());
-    return Math.max(time, slowUntil - stage.now());
+    long time = context.delay(chance, conditions().syncMax());
+    return Math.max(time, slowUntil - context.now());
   }
 
   /** The real log also syncs its mark, with each new promise and at intervals. */
@@ -115,10 +115,10 @@ final class WriteQueue {
                 change instanceof LogChange.SetBallots(Ballot promised, Ballot _)
                     && !promised.equals(disk.facts().promised()));
     long interval = Math.max(1_000 * Conditions.MILLISECOND, SYNCS_PER_MARK * lastingSync);
-    if (!promises && stage.now() - markSynced < interval) {
+    if (!promises && context.now() - markSynced < interval) {
       return 1;
     }
-    markSynced = stage.now();
+    markSynced = context.now();
     return 2;
   }
 
@@ -153,8 +153,8 @@ final class WriteQueue {
       return;
     }
     int started = epoch;
-    stage.after(
-        stage.delay(chance, conditions().reportMax()),
+    context.after(
+        context.delay(chance, conditions().reportMax()),
         () -> {
           if (started == epoch) {
             told.reported(group);
@@ -163,6 +163,6 @@ final class WriteQueue {
   }
 
   private Conditions.Storage conditions() {
-    return stage.conditions().storage();
+    return context.conditions().storage();
   }
 }

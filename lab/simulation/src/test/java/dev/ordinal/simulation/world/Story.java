@@ -37,7 +37,7 @@ final class Story {
 
   private final Transcript transcript = new Transcript();
   private final Map<String, Long> slots = new HashMap<>();
-  private final Stage stage;
+  private final RunContext context;
   private final Clients clients;
   private final Machines machines;
 
@@ -45,10 +45,11 @@ final class Story {
     Configuration first = Configuration.ofMajorities(1, List.of(1, 2, 3));
     List<DurableLog> disks = new ArrayList<>();
     Oracle oracle = new Oracle(first, Settings.DEFAULT.window().countMax(), disks);
-    stage =
-        new Stage(steady(first), Application.NONE, oracle, new Trace(transcript), new Coverage());
-    clients = new Clients(stage);
-    machines = new Machines(stage, Chance.of(1), clients, disks);
+    context =
+        new RunContext(
+            steady(first), Application.NONE, oracle, new Trace(transcript), new Coverage());
+    clients = new Clients(context);
+    machines = new Machines(context, Chance.of(1), clients, disks);
     first.nodes().forEach(_ -> machines.add(first));
     machines.add(Configuration.NONE);
     first.nodes().forEach(this::start);
@@ -87,12 +88,12 @@ final class Story {
   }
 
   void stallDisk(int node, long millis) {
-    machines.of(node).writes().slowDown(stage.now() + millis * Conditions.MILLISECOND);
+    machines.of(node).writes().slowDown(context.now() + millis * Conditions.MILLISECOND);
   }
 
   void propose(int node, String command) {
     Payload payload = Payload.wrap(command.getBytes(StandardCharsets.UTF_8));
-    transcript.add(stage.now(), node, "gets the command " + command);
+    transcript.add(context.now(), node, "gets the command " + command);
     Event.Proposed proposed = new Event.Proposed(clients.nextTicket(), List.of(payload));
     clients.propose(new Caller(node, command), machines.of(node), proposed);
   }
@@ -101,15 +102,16 @@ final class Story {
     long number = view(node).configuration().number() + 1;
     List<Configuration.Member> members = Configuration.ofMajorities(number, voters).members();
     Configuration next = Configuration.ofMajorities(number, firstLeader, members);
-    transcript.add(stage.now(), node, "is asked for the voters " + voters);
+    transcript.add(context.now(), node, "is asked for the voters " + voters);
     long ticket = clients.start(new Caller(node, "the change"), machines.of(node));
     machines.of(node).post(new Event.Reconfigure(ticket, next, false));
   }
 
   void pass(long millis) {
     long moments = millis * Conditions.MILLISECOND;
-    stage.after(moments, () -> {}); // The clock moves only to a moment at which something happens.
-    stage.runUntil(stage.now() + moments);
+    context.after(
+        moments, () -> {}); // The clock moves only to a moment at which something happens.
+    context.runUntil(context.now() + moments);
   }
 
   void passUntil(BooleanSupplier condition) {
@@ -155,13 +157,13 @@ final class Story {
     @Override
     public void acknowledge(long ticket, long slot) {
       slots.put(request, slot);
-      transcript.add(stage.now(), node, "acknowledges " + request);
+      transcript.add(context.now(), node, "acknowledges " + request);
     }
 
     @Override
     public void answer(long ticket, RequestAnswer verdict) {
       String answer = verdict.getClass().getSimpleName();
-      transcript.add(stage.now(), node, "answers %s with %s".formatted(request, answer));
+      transcript.add(context.now(), node, "answers %s with %s".formatted(request, answer));
     }
   }
 }

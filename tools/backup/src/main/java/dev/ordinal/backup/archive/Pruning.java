@@ -135,7 +135,7 @@ public final class Pruning {
     }
   }
 
-  /** Version 0.3 accepted the base of a store that was formatted again, amid the old journal. */
+  /** A backup that 0.3 saved can have the base of a reformatted store amid the old journal. */
   private void requireIntact(BaseName base, ChainReader reader) throws InterruptedException {
     reader.readBase(base, _ -> {});
     Digest digest = Digest.wrap(reader.headerOf(base).getJournalDigest().toByteArray());

@@ -9,9 +9,12 @@ import dev.ordinal.simulation.trace.LastingFault;
 import dev.ordinal.simulation.trace.SimulatedFault;
 import dev.ordinal.simulation.trace.Trace;
 
-/** What all parts of one run share, and whether faults still happen. */
-final class Stage {
-  /** In calm nothing takes longer than that. */
+/**
+ * What the parts of one simulated run share: virtual time, the trace and the oracle. A run first
+ * injects faults, and ends with a calm phase, which has no new faults and only short delays.
+ */
+final class RunContext {
+  /** The longest delay of the calm phase. */
   private static final long CALM_DELAY_MAX = 50;
 
   private static final long EVENTS_MAX = 1_000_000;
@@ -26,7 +29,7 @@ final class Stage {
   private final RarePaths rarePaths;
   private boolean calm;
 
-  Stage(
+  RunContext(
       Conditions conditions,
       Application application,
       Oracle oracle,
@@ -49,40 +52,42 @@ final class Stage {
     return application;
   }
 
-  /** Moments since the run began. */
+  /** The virtual time since the run began. */
   long now() {
     return agenda.now();
   }
 
-  /** Lets {@code happening} happen in {@code delay} moments. */
-  void after(long delay, Runnable happening) {
-    agenda.after(delay, happening);
+  /** Schedules {@code event} after {@code delay} of virtual time. */
+  void after(long delay, Runnable event) {
+    agenda.after(delay, event);
   }
 
-  /** The same, unless it is calm by then. */
-  void unlessCalm(long delay, Runnable happening) {
+  /** As {@link #after}, but dropped if the calm phase has begun by then. */
+  void unlessCalm(long delay, Runnable event) {
     after(
         delay,
         () -> {
           if (!calm) {
-            happening.run();
+            event.run();
           }
         });
   }
 
-  /** Does {@code deed} until calm, every so many ticks on average; 0: never. */
-  void repeat(Chance chance, int everyTicks, Runnable deed) {
+  /**
+   * Repeats {@code action} until the calm phase. {@code everyTicks} is the mean period; 0: never.
+   */
+  void repeat(Chance chance, int everyTicks, Runnable action) {
     if (everyTicks > 0) {
       unlessCalm(
           chance.between(1L, 2L * everyTicks) * Conditions.TICK,
           () -> {
-            deed.run();
-            repeat(chance, everyTicks, deed);
+            action.run();
+            repeat(chance, everyTicks, action);
           });
     }
   }
 
-  /** Lets everything happen that is due until {@code end}. */
+  /** Runs all events that are due by {@code end}. */
   void runUntil(long end) {
     while (agenda.next(end)) {
       if (trace.events() > EVENTS_MAX) {
@@ -115,13 +120,13 @@ final class Stage {
     return calm;
   }
 
-  /** From now on nothing goes wrong and nothing takes long. */
+  /** Begins the calm phase. */
   void calmDown() {
     calm = true;
     trace.surroundings(agenda.now(), 0, "calm");
   }
 
-  /** How long something takes: {@code max} at most, and little in calm. */
+  /** Draws a delay of at most {@code max}, and a short one in the calm phase. */
   long delay(Chance chance, long max) {
     if (conditions.comparison().steady()) {
       return max;
@@ -129,18 +134,18 @@ final class Stage {
     return chance.between(0L, calm ? Math.min(max, CALM_DELAY_MAX) : max);
   }
 
-  /** Whether a fault that has this chance happens now; never in calm. */
+  /** Draws whether a fault of this probability occurs now. None does in the calm phase. */
   boolean strikes(Chance chance, int perMillion) {
     return !calm && chance.happens(perMillion);
   }
 
-  /** From now on, {@code member} has a fault that stays. */
+  /** Records that {@code member} has got a permanent fault. */
   void fault(int member, LastingFault what) {
     coverage.fault(what);
     trace.surroundings(agenda.now(), member, "for good: " + what);
   }
 
-  /** Something goes wrong around {@code member}; 0 for all. */
+  /** Records a fault that affects {@code member}; 0 means all members. */
   void fault(int member, SimulatedFault what) {
     coverage.fault(what);
     trace.surroundings(agenda.now(), member, what.toString());
