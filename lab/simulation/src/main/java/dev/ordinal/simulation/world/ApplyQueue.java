@@ -12,7 +12,7 @@ import java.util.List;
 final class ApplyQueue {
   private record Read(long ticket, RequestAnswer.ReadableAt readable, long missingMax) {}
 
-  private final RunContext context;
+  private final WorldContext context;
   private final Chance chance;
   private final Machine machine;
   private final Asker callers;
@@ -24,7 +24,7 @@ final class ApplyQueue {
   private boolean scheduled;
 
   ApplyQueue(
-      RunContext context, Chance chance, Machine machine, Asker callers, ReplicaProcess process) {
+      WorldContext context, Chance chance, Machine machine, Asker callers, ReplicaProcess process) {
     this.context = context;
     this.chance = chance;
     this.machine = machine;

@@ -21,7 +21,7 @@ final class Canary implements Asker {
   private static final long POLL = 2 * Conditions.TICK;
   private static final long NOT_ACKNOWLEDGED = Long.MAX_VALUE;
 
-  private final RunContext context;
+  private final WorldContext context;
   private final Chance chance;
   private final Machines machines;
   private final Clients clients;
@@ -40,7 +40,7 @@ final class Canary implements Asker {
   private long servedSince;
   private long servedLast;
 
-  Canary(RunContext context, Chance chance, Machines machines, Clients clients) {
+  Canary(WorldContext context, Chance chance, Machines machines, Clients clients) {
     this.context = context;
     this.chance = chance;
     this.machines = machines;

@@ -35,7 +35,7 @@ final class Client implements Asker {
   private record Sight(long slot, long since, long missingMax) {}
 
   private final Clients clients;
-  private final RunContext context;
+  private final WorldContext context;
   private final Chance chance;
   private final int number;
   private int commands;
@@ -48,7 +48,7 @@ final class Client implements Asker {
   private boolean wroteInCalm;
   private boolean readInCalm;
 
-  Client(Clients clients, RunContext context, Chance chance, int number) {
+  Client(Clients clients, WorldContext context, Chance chance, int number) {
     this.clients = clients;
     this.context = context;
     this.chance = chance;

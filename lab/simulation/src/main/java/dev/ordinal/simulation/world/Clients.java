@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** All clients, and which of them waits for which ticket. */
 final class Clients implements Asker {
-  private final RunContext context;
+  private final WorldContext context;
   private final List<Client> clients = new ArrayList<>();
   private final Map<Long, Asker> waiting = new HashMap<>();
   private List<Machine> reachable = List.of();
@@ -20,7 +20,7 @@ final class Clients implements Asker {
   private int served;
   private boolean dismissed;
 
-  Clients(RunContext context) {
+  Clients(WorldContext context) {
     this.context = context;
   }
 

@@ -14,13 +14,13 @@ import java.util.function.Predicate;
  * continue with every decided entry. Otherwise the simulator itself would cause a violation.
  */
 final class FaultAtlas {
-  private final RunContext context;
+  private final WorldContext context;
   private final Machines machines;
 
   /** What was asked for and may still be decided. */
   private final List<Configuration> asked = new ArrayList<>();
 
-  FaultAtlas(RunContext context, Machines machines) {
+  FaultAtlas(WorldContext context, Machines machines) {
     this.context = context;
     this.machines = machines;
   }

@@ -10,10 +10,10 @@ import java.util.List;
  * they ask a node arrives at once; whoever wants it to take a while asks later.
  */
 public final class Gateway {
-  private final RunContext context;
+  private final WorldContext context;
   private final Clients clients;
 
-  Gateway(RunContext context, Clients clients) {
+  Gateway(WorldContext context, Clients clients) {
     this.context = context;
     this.clients = clients;
   }

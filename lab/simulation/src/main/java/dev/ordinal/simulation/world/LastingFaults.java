@@ -12,12 +12,12 @@ final class LastingFaults {
   private static final long SECOND = 1_000 * Conditions.MILLISECOND;
   private static final long FOR_EVER = 1_000_000 * SECOND;
 
-  private final RunContext context;
+  private final WorldContext context;
   private final Chance chance;
   private final Machines machines;
   private final Network network;
 
-  LastingFaults(RunContext context, Chance chance, Machines machines) {
+  LastingFaults(WorldContext context, Chance chance, Machines machines) {
     this.context = context;
     this.chance = chance;
     this.machines = machines;

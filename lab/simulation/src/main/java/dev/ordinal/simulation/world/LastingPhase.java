@@ -23,7 +23,7 @@ final class LastingPhase {
   /** The time in which the leadership must settle, as a multiple of the time for one write. */
   private static final int SETTLING_LIMITS = 6;
 
-  private final RunContext context;
+  private final WorldContext context;
   private final Chance chance;
   private final Machines machines;
   private final Clients clients;
@@ -31,7 +31,7 @@ final class LastingPhase {
   private final Conditions.Lasting conditions;
 
   LastingPhase(
-      RunContext context, Chance chance, Machines machines, Clients clients, FaultAtlas atlas) {
+      WorldContext context, Chance chance, Machines machines, Clients clients, FaultAtlas atlas) {
     this.context = context;
     this.chance = chance;
     this.machines = machines;

@@ -11,14 +11,14 @@ import java.util.Map;
  * that relies on an expired lease does so only briefly.
  */
 final class LeaseProber implements Asker {
-  private final RunContext context;
+  private final WorldContext context;
   private final List<Machine> machines;
   private final Clients clients;
 
   /** By ticket, what had been seen when the read began. */
   private final Map<Long, Long> seenBefore = new HashMap<>();
 
-  LeaseProber(RunContext context, List<Machine> machines, Clients clients) {
+  LeaseProber(WorldContext context, List<Machine> machines, Clients clients) {
     this.context = context;
     this.machines = machines;
     this.clients = clients;

@@ -28,7 +28,7 @@ final class Machine {
   private static final long CATCH_UP_BYTES_MAX = 256;
 
   private final int node;
-  private final RunContext context;
+  private final WorldContext context;
   private final Chance chance;
   private final Machines machines;
   private final VirtualDisk disk;
@@ -42,7 +42,7 @@ final class Machine {
   private boolean gone;
   private boolean stateHung;
 
-  Machine(int node, RunContext context, Chance chance, Machines machines, VirtualDisk disk) {
+  Machine(int node, WorldContext context, Chance chance, Machines machines, VirtualDisk disk) {
     this.node = node;
     this.context = context;
     this.chance = chance;

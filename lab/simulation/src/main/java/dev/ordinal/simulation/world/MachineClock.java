@@ -14,7 +14,7 @@ final class MachineClock {
   private static final long MOMENTS_PER_MILLI = 1_000_000 / NANOS_PER_MOMENT;
   private static final long NEVER = -1;
 
-  private final RunContext context;
+  private final WorldContext context;
 
   /** How many moments it takes for what is 100 here. */
   private final int percent;
@@ -25,7 +25,7 @@ final class MachineClock {
   private long suspendedSince = NEVER;
   private long setAhead;
 
-  MachineClock(RunContext context, int percent) {
+  MachineClock(WorldContext context, int percent) {
     this.context = context;
     this.percent = percent;
   }

@@ -12,7 +12,7 @@ import java.util.List;
  * in its place. As a list, those of nodes 1, 2, … as they are now.
  */
 final class Machines extends AbstractList<Machine> {
-  private final RunContext context;
+  private final WorldContext context;
   private final Chance chance;
   private final Asker callers;
   private final Network network;
@@ -21,7 +21,7 @@ final class Machines extends AbstractList<Machine> {
   private final List<Machine> now = new ArrayList<>();
 
   /** {@code disks} is the oracle's account of all disks that there ever were. */
-  Machines(RunContext context, Chance chance, Asker callers, List<DurableLog> disks) {
+  Machines(WorldContext context, Chance chance, Asker callers, List<DurableLog> disks) {
     this.context = context;
     this.callers = callers;
     this.network = new Network(context, chance.split(), this);

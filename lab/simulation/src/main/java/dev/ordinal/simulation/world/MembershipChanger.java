@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * transfers the lead. It also loses disks, but never so many that the group could not continue.
  */
 final class MembershipChanger implements Asker {
-  private final RunContext context;
+  private final WorldContext context;
   private final Chance chance;
   private final Machines machines;
   private final Clients clients;
@@ -27,7 +27,7 @@ final class MembershipChanger implements Asker {
   private @Nullable Configuration lastAsked;
 
   MembershipChanger(
-      RunContext context, Chance chance, Machines machines, Clients clients, FaultAtlas atlas) {
+      WorldContext context, Chance chance, Machines machines, Clients clients, FaultAtlas atlas) {
     this.context = context;
     this.chance = chance;
     this.machines = machines;

@@ -11,7 +11,7 @@ final class Nemesis {
   /** One crash in so many damages a state. */
   private static final int DAMAGES = 8;
 
-  private final RunContext context;
+  private final WorldContext context;
   private final Chance chance;
   private final List<Machine> machines;
   private final Network network;
@@ -21,7 +21,7 @@ final class Nemesis {
   private boolean linksTaken;
 
   Nemesis(
-      RunContext context,
+      WorldContext context,
       Chance chance,
       List<Machine> machines,
       Network network,

@@ -14,7 +14,7 @@ final class Network {
 
   private static final int LATE_COPIES = 3;
 
-  private final RunContext context;
+  private final WorldContext context;
   private final Chance chance;
   private final Conditions.Wire conditions;
   private final Machines machines;
@@ -28,7 +28,7 @@ final class Network {
   /** What every message takes longer, whatever else is healed. */
   private long distance;
 
-  Network(RunContext context, Chance chance, Machines machines) {
+  Network(WorldContext context, Chance chance, Machines machines) {
     this.context = context;
     this.chance = chance;
     this.conditions = context.conditions().wire();

@@ -15,7 +15,7 @@ final class ReadPath {
   /** {@code time} is that of the world, which no replica knows. */
   private record Asked(Clocks.Moment when, long time, long missingMax) {}
 
-  private final RunContext context;
+  private final WorldContext context;
   private final Machine machine;
   private final ReplicaProcess process;
   private final ApplyQueue applying;
@@ -25,7 +25,7 @@ final class ReadPath {
   /** When the question left that was answered so. */
   private final Map<RequestAnswer.ReadableAt, Long> askedAt = new HashMap<>();
 
-  ReadPath(RunContext context, Machine machine, ReplicaProcess process, ApplyQueue applying) {
+  ReadPath(WorldContext context, Machine machine, ReplicaProcess process, ApplyQueue applying) {
     this.context = context;
     this.machine = machine;
     this.process = process;

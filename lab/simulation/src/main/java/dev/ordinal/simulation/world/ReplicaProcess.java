@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * effect after the other, each of which may be its last.
  */
 final class ReplicaProcess {
-  private final RunContext context;
+  private final WorldContext context;
   private final Chance chance;
   private final Machine machine;
   private final Replica replica;
@@ -39,7 +39,7 @@ final class ReplicaProcess {
   private boolean ended;
 
   /** {@code recovered} is what recovery made of the disk. */
-  ReplicaProcess(RunContext context, Chance chance, Machine machine, RecoveredState recovered) {
+  ReplicaProcess(WorldContext context, Chance chance, Machine machine, RecoveredState recovered) {
     this.context = context;
     this.chance = chance;
     this.machine = machine;

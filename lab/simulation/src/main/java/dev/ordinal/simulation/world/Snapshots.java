@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class Snapshots {
   private static final int CRASHES_BETWEEN_STEPS = 250_000;
 
-  private final RunContext context;
+  private final WorldContext context;
   private final Chance chance;
   private final Machine machine;
 
@@ -31,7 +31,7 @@ final class Snapshots {
   private @Nullable Snapshot staged;
   private boolean fetching;
 
-  Snapshots(RunContext context, Chance chance, Machine machine) {
+  Snapshots(WorldContext context, Chance chance, Machine machine) {
     this.context = context;
     this.chance = chance;
     this.machine = machine;

@@ -23,7 +23,7 @@ public final class World {
   private static final int CALM_TIMEOUTS_MAX = 60;
 
   private final Conditions conditions;
-  private final RunContext context;
+  private final WorldContext context;
   private final Machines machines;
   private final Clients clients;
   private final Chance chance;
@@ -44,7 +44,7 @@ public final class World {
     List<DurableLog> disks = new ArrayList<>();
     int windowMax = conditions.group().settings().window().countMax();
     Oracle oracle = new Oracle(first, windowMax, disks);
-    this.context = new RunContext(conditions, application, oracle, trace, coverage);
+    this.context = new WorldContext(conditions, application, oracle, trace, coverage);
     if (hasLeases()) {
       oracle.allowLeases();
     }

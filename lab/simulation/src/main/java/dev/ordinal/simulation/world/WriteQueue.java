@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class WriteQueue {
   private static final int SYNCS_PER_MARK = 10;
 
-  private final RunContext context;
+  private final WorldContext context;
   private final Chance chance;
   private final VirtualDisk disk;
   private final ArrayDeque<Action.Persist> waiting = new ArrayDeque<>();
@@ -29,7 +29,7 @@ final class WriteQueue {
 
   private long markSynced;
 
-  WriteQueue(RunContext context, Chance chance, VirtualDisk disk) {
+  WriteQueue(WorldContext context, Chance chance, VirtualDisk disk) {
     this.context = context;
     this.chance = chance;
     this.disk = disk;

@@ -37,7 +37,7 @@ final class Story {
 
   private final Transcript transcript = new Transcript();
   private final Map<String, Long> slots = new HashMap<>();
-  private final RunContext context;
+  private final WorldContext context;
   private final Clients clients;
   private final Machines machines;
 
@@ -46,7 +46,7 @@ final class Story {
     List<DurableLog> disks = new ArrayList<>();
     Oracle oracle = new Oracle(first, Settings.DEFAULT.window().countMax(), disks);
     context =
-        new RunContext(
+        new WorldContext(
             steady(first), Application.NONE, oracle, new Trace(transcript), new Coverage());
     clients = new Clients(context);
     machines = new Machines(context, Chance.of(1), clients, disks);

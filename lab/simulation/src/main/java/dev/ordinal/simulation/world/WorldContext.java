@@ -13,7 +13,7 @@ import dev.ordinal.simulation.trace.Trace;
  * What the parts of one simulated run share: virtual time, the trace and the oracle. A run first
  * injects faults, and ends with a calm phase, which has no new faults and only short delays.
  */
-final class RunContext {
+final class WorldContext {
   /** The longest delay of the calm phase. */
   private static final long CALM_DELAY_MAX = 50;
 
@@ -29,7 +29,7 @@ final class RunContext {
   private final RarePaths rarePaths;
   private boolean calm;
 
-  RunContext(
+  WorldContext(
       Conditions conditions,
       Application application,
       Oracle oracle,
