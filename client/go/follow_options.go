@@ -52,7 +52,7 @@ func Through(order OrderID) FollowOption {
 	return FollowOption{"Through", func(s *scope) { s.through = &order }}
 }
 
-// WithDelay lets the store collect changes for a watch or a placer for so long, at most a second. The default is
+// WithDelay lets the store collect changes for a watch or a placer for this long, at most a second. The default is
 // 100 ms. The store sends them sooner after this client commits.
 func WithDelay(delay time.Duration) FollowOption {
 	return FollowOption{"WithDelay", func(s *scope) { s.poolDelay = &delay }}

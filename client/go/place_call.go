@@ -8,7 +8,7 @@ import (
 )
 
 const (
-	// After so many refusals in a row for lack of capacity, a call pauses as if nothing fit.
+	// After this many refusals in a row for lack of capacity, a call pauses as if nothing fit.
 	lostRacesMax    = 100
 	firstPlacePause = 50 * time.Millisecond
 	placePauseMax   = time.Second

@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// With so many candidates, a task is rarely refused because a competitor was faster.
+// With this many candidates, a task is rarely refused because a competitor was faster.
 const candidatesMax = 8
 
 // obstacles are what refusals have told one call about the demands that depend on a machine. No watch shows it.

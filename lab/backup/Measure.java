@@ -220,7 +220,7 @@ final class Measure {
           follower.destroy();
           follower.waitFor();
         }
-        client.retention().status().holds().forEach(h -> client.retention().release(h.name()));
+        client.admin().retention().status().holds().forEach(h -> client.admin().retention().release(h.name()));
         delete(saved);
       }
     }

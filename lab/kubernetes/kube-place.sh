@@ -7,7 +7,7 @@
 # The store is etcd by default. One that runs already is named by its endpoints, and its processor time is not measured.
 # All nodes and pods exist before a scheduler starts. Time and processor seconds count from the first bind to the
 # last. --pods takes the first N; --nodes takes N at even distances, because the list begins with nodes without GPUs.
-# --warm-up first creates, binds and deletes all pods so many times, which lets a store in a JVM compile its code.
+# --warm-up first creates, binds and deletes all pods this many times, which lets a store in a JVM compile its code.
 # The GPUs of a node are one pool of thousandths: Kubernetes does not fit shares onto single devices.
 # Several schedulers get the pods in turn and do not know each other's plans; "nodes_overbooked" counts the result.
 # --webhook adds one copy of Ordinal's webhook, with three replicas of its own. "pending_that_fit" counts the pods that

@@ -41,7 +41,7 @@ def refused(answer: Answer, status: int, words: str) -> None:
 
 
 def expect(what: str, **wanted: tuple[int, int] | None) -> None:
-    """Waits until each of these nodes uses so many of so many CPUs, or has no pool."""
+    """Waits until each of these nodes has the given use and capacity of CPUs, or has no pool."""
     def matches() -> bool:
         found = {node: (pool["used"].get("cpu", 0) / 1000, pool["capacity"].get("cpu", 0) / 1000) for node, pool in pools().items()}
         same({node: found.get(node) for node in wanted}, wanted, "used and capacity")

@@ -69,7 +69,7 @@ def submit():
 
 
 def release(count):
-    """Lets running jobs end, until so many have."""
+    """Lets running jobs end, until this many have."""
 
     def step():
         for job in events("start") - events("stop") - events("end"):

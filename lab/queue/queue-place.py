@@ -15,7 +15,7 @@ from rig import PORTS, Processes, Size, System, claim_ports, for_each, positive,
 
 POLL_SECONDS = 0.1
 
-# A run ends when nothing was placed for so long.
+# A run ends when nothing was placed for this long.
 FIRST_SECONDS_MAX = 60
 QUIET_SECONDS = 15
 

@@ -11,7 +11,7 @@ from ._plan import Plan
 from ._space import Space
 from ._state import State
 
-# So many jobs of one share and rank queue at a time, and so many of those with one size.
+# This many jobs of one share and rank queue at a time, and this many of those with one size.
 QUEUED_MAX = 100
 QUEUED_ALIKE_MAX = 10
 REASONS_MAX = 100

@@ -12,7 +12,7 @@ from .machines import Machines
 from .task import Placement, Task
 
 WAIT_SECONDS_MAX = 366 * 86_400
-# After so many refusals in a row for lack of capacity, it pauses as if nothing fit.
+# After this many refusals in a row for lack of capacity, it pauses as if nothing fit.
 LOST_RACES_MAX = 100
 FIRST_PAUSE_SECONDS = 0.05
 PAUSE_SECONDS_MAX = 1.0

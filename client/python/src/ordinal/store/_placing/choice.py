@@ -12,7 +12,7 @@ from .._values import encode
 from .machines import Machines
 from .task import Task
 
-# With so many, a task is rarely refused because a competitor was faster.
+# With this many, a task is rarely refused because a competitor was faster.
 CANDIDATES_MAX = 8
 
 

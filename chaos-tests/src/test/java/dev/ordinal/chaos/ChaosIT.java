@@ -116,7 +116,8 @@ class ChaosIT {
       String identity = client.admin().access().rules().identity();
       var _ =
           client
-              .admin().access()
+              .admin()
+              .access()
               .change(
                   List.of(
                       new AccessRule.Grant("root", AccessRule.Right.ADMIN, null),

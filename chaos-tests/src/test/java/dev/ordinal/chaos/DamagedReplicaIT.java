@@ -97,7 +97,7 @@ class DamagedReplicaIT {
     assertThat(Agreement.findings(cluster.addresses(), later)).isEmpty();
   }
 
-  /** As on a disk without room: the system refuses to let a file grow. */
+  /** As on a disk without space: the system refuses to let a file grow. */
   @Test
   void aReplicaWhoseDiskIsFullEndsAndIsStartedAgainWhenThereIsRoom() throws Exception {
     assumeThat(PRLIMIT).as("without prlimit no disk can be made to look full").exists();

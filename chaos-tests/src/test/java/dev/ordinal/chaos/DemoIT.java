@@ -121,7 +121,7 @@ class DemoIT {
     assertThat(classes.findValuesAsString("preempted")).containsExactly("0", "6");
   }
 
-  /** The demo's own verification looks for a task that waits for the room of a lower class. */
+  /** The demo's own verification looks for a task that waits for the capacity of a lower class. */
   @Test
   @Tag("long")
   void atThirtyPercentOverloadNoTaskWaitsForALowerClass() throws Exception {

@@ -111,7 +111,10 @@ class LeaseIT {
     assertThat(client.commit(Transaction.blind().require(lease.guard()).build()))
         .isInstanceOfSatisfying(
             Outcome.Refused.class,
-            refused -> assertThat(refused.refusals()).map(Refusal::reason).containsExactly(new RefusalReason.LeaseEnded()));
+            refused ->
+                assertThat(refused.refusals())
+                    .map(Refusal::reason)
+                    .containsExactly(new RefusalReason.LeaseEnded()));
     await()
         .atMost(PATIENCE)
         .until(() -> client.snapshot(Consistency.linearizable()).get(timed).isEmpty());

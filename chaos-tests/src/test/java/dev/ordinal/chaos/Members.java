@@ -29,7 +29,8 @@ record Members(OrdinalClient client) {
         .atMost(PATIENCE)
         .pollInterval(FibonacciPollInterval.fibonacci())
         .ignoreException(OrdinalException.class)
-        .until(() -> client.admin().membership().list(), list -> list.byLeader() && holds.test(list));
+        .until(
+            () -> client.admin().membership().list(), list -> list.byLeader() && holds.test(list));
   }
 
   int leader() {

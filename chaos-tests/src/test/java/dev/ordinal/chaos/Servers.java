@@ -74,7 +74,7 @@ public final class Servers {
         .until(() -> !client.admin().status(address).current().isBefore(order));
   }
 
-  /** Waits for so many more commits, as a sign that the store is there. */
+  /** Waits for this many more commits, as a sign that the store is there. */
   static void awaitCommits(Load load, long more) {
     long goal = load.acknowledged() + more;
     await(more + " more commits")

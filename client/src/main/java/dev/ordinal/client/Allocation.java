@@ -1,6 +1,5 @@
 package dev.ordinal.client;
 
-
 /**
  * What a row holds of a pool, until the row is deleted or allocates again.
  *

@@ -6,7 +6,7 @@ import dev.ordinal.client.internal.call.ClientSettings;
 import dev.ordinal.client.internal.call.TokenFile;
 import dev.ordinal.client.internal.loop.NettyTransport;
 import dev.ordinal.client.internal.loop.Transport;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.common.Internal;
 import java.nio.file.Path;
@@ -57,7 +57,8 @@ public final class ClientBuilder {
 
   /**
    * The timeout of every other call, including all retries. Subscriptions, mirrors and watches
-   * report an error after so long without a replica, but after 3 s at the earliest. Default: 10 s.
+   * report an error after this long without a replica, but after 3 s at the earliest. Default: 10
+   * s.
    */
   public ClientBuilder readTimeout(Duration value) {
     this.readTimeout = positive("readTimeout", value);
@@ -150,8 +151,6 @@ public final class ClientBuilder {
   public OrdinalClient build(Transport transport) {
     return new StoreClient(settings(), transport);
   }
-
-  
 
   ClientSettings settings() {
     return new ClientSettings(

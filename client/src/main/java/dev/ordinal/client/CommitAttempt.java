@@ -8,5 +8,4 @@ import java.util.Optional;
  * @param present after a conflict, a view of the current state. The rows that the transaction read
  *     came with the refusal; others are fetched on demand. Empty if the store sent no rows
  */
-public record CommitAttempt(Outcome outcome, Optional<ReadView> present) {
-}
+public record CommitAttempt(Outcome outcome, Optional<ReadView> present) {}

@@ -22,7 +22,7 @@ import java.util.Map;
  * }</pre>
  *
  * <p>All conditions see the state before the transaction, and the writes on the chosen path are
- * atomic. It is immutable, and each {@link OrdinalClient#evaluate} is a transaction of its own. 
+ * atomic. It is immutable, and each {@link OrdinalClient#evaluate} is a transaction of its own.
  */
 public final class ConditionalTransaction {
   /** The most steps of one transaction, over all branches. It may have as many conditions. */

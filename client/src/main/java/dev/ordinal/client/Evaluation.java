@@ -21,7 +21,10 @@ public final class Evaluation {
     this.changed = changed;
   }
 
-  /** Whether it took effect. If it is {@link Outcome.Unknown}, ask {@link OrdinalClient#queryEvaluation}. */
+  /**
+   * Whether it took effect. If it is {@link Outcome.Unknown}, ask {@link
+   * OrdinalClient#queryEvaluation}.
+   */
   public Outcome outcome() {
     return outcome;
   }

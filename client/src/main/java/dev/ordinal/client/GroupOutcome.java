@@ -1,6 +1,5 @@
 package dev.ordinal.client;
 
-
 /** The outcome of one group of a transaction: accepted, a {@link Refusal}, or not judged. */
 public sealed interface GroupOutcome
     permits GroupOutcome.Accepted, Refusal, GroupOutcome.NotJudged {

@@ -1,6 +1,5 @@
 package dev.ordinal.client;
 
-
 /**
  * The methods that build a group: those of a {@link Group.Builder}, and of a {@link
  * Transaction.Builder} for the transaction's first group.

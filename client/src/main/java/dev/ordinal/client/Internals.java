@@ -11,8 +11,8 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the packages below {@code internal} what the types of this package keep from programs: their
- * encoded forms, and constructors that neither check nor copy.
+ * Gives the packages below {@code internal} what the types of this package keep from programs:
+ * their encoded forms, and constructors that neither check nor copy.
  *
  * @hidden
  */
@@ -55,7 +55,8 @@ public final class Internals {
     return amounts.isWithin(limit);
   }
 
-  public static Row row(Key key, @Nullable Content content, OrderId modifiedAt, RowDetails details) {
+  public static Row row(
+      Key key, @Nullable Content content, OrderId modifiedAt, RowDetails details) {
     return new Row(key, content, modifiedAt, details);
   }
 
@@ -75,7 +76,8 @@ public final class Internals {
     return new Evaluation(outcome, path, changed);
   }
 
-  public static OrdinalException outOfRange(String message, @Nullable RetainedRange retained, @Nullable HistoryId newHistory) {
+  public static OrdinalException outOfRange(
+      String message, @Nullable RetainedRange retained, @Nullable HistoryId newHistory) {
     return new OrdinalException(message, retained, newHistory);
   }
 

@@ -22,7 +22,10 @@ public interface Lock extends AutoCloseable {
 
   Lease lease();
 
-  /** Whether the lock is not {@linkplain #lost lost}, and its lease {@linkplain Lease#isHeld is held}. */
+  /**
+   * Whether the lock is not {@linkplain #lost lost}, and its lease {@linkplain Lease#isHeld is
+   * held}.
+   */
   boolean isHeld();
 
   /**

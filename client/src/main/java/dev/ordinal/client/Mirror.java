@@ -28,7 +28,8 @@ public interface Mirror extends AutoCloseable {
    */
   View view();
 
-  /** As {@link #view}, but it never waits. Before the first load it is at {@link OrderId#NONE}.
+  /**
+   * As {@link #view}, but it never waits. Before the first load it is at {@link OrderId#NONE}.
    *
    * @hidden
    */

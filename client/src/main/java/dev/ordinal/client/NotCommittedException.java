@@ -1,4 +1,5 @@
 package dev.ordinal.client;
+
 import com.google.common.base.Joiner;
 
 /** Thrown by {@link Outcome#orThrow} for a transaction that is not known to have taken effect. */
@@ -15,13 +16,16 @@ public final class NotCommittedException extends StoreException {
 
   private static String describe(Outcome outcome) {
     return switch (outcome) {
-      case Outcome.Refused refused -> "not committed: refused: " + Joiner.on("; ").join(refused.refusals());
+      case Outcome.Refused refused ->
+          "not committed: refused: " + Joiner.on("; ").join(refused.refusals());
       case Outcome.Unknown(var transaction, String reason) ->
           "outcome unknown, it may have committed: %s; before you commit it again, %s"
               .formatted(
                   reason,
                   transaction
-                      .map(id -> "ask queryOutcome for session %d, sequence %d".formatted(id.session(), id.sequence()))
+                      .map(id ->
+                          "ask queryOutcome for session %d, sequence %d"
+                              .formatted(id.session(), id.sequence()))
                       .orElse("read its keys"));
       default -> "not committed: " + outcome;
     };

@@ -125,7 +125,10 @@ public sealed interface Operation {
     return List.copyOf(demands);
   }
 
-  /** Sets the value and the tenure of a key, new or not. The row keeps its allocations. Refused on a counter and on a pool. */
+  /**
+   * Sets the value and the tenure of a key, new or not. The row keeps its allocations. Refused on a
+   * counter and on a pool.
+   */
   record Put(Key key, Value value, Tenure tenure, boolean blind) implements Operation {
     @Override
     public Put asBlind() {
@@ -133,7 +136,10 @@ public sealed interface Operation {
     }
   }
 
-  /** Replaces the value of a row, and keeps its lease, its deadline and its allocations. A missing row is refused with {@link RefusalReason.GuardFailed}. */
+  /**
+   * Replaces the value of a row, and keeps its lease, its deadline and its allocations. A missing
+   * row is refused with {@link RefusalReason.GuardFailed}.
+   */
   record Update(Key key, Value value, boolean blind) implements Operation {
     @Override
     public Update asBlind() {
@@ -141,7 +147,10 @@ public sealed interface Operation {
     }
   }
 
-  /** Removes a key, if it exists, and frees its allocations. A pool can be removed only if the same alternative frees all its allocations. */
+  /**
+   * Removes a key, if it exists, and frees its allocations. A pool can be removed only if the same
+   * alternative frees all its allocations.
+   */
   record Delete(Key key, boolean blind) implements Operation {
     @Override
     public Delete asBlind() {
@@ -170,7 +179,9 @@ public sealed interface Operation {
     }
   }
 
-  /** Changes a counter by {@code delta}; refused if the counter is missing, or a bound would break. */
+  /**
+   * Changes a counter by {@code delta}; refused if the counter is missing, or a bound would break.
+   */
   record Add(Key key, long delta) implements Operation {
     @Override
     public Add asBlind() {
@@ -178,9 +189,14 @@ public sealed interface Operation {
     }
   }
 
-  /** Changes a counter by {@code delta} until the lease with this ID ends. The store then undoes the change, atomically with the end of the lease. This is an escrow: the store refuses any addition after which releasing the open claims would break a bound. Claims of one lease on one counter add up, so an opposite claim releases a part or all. Deleting a counter deletes its claims.
+  /**
+   * Changes a counter by {@code delta} until the lease with this ID ends. The store then undoes the
+   * change, atomically with the end of the lease. This is an escrow: the store refuses any addition
+   * after which releasing the open claims would break a bound. Claims of one lease on one counter
+   * add up, so an opposite claim releases a part or all. Deleting a counter deletes its claims.
    *
-   * <p>Refused if a bound would break, now or on release, or if the lease has ended. */
+   * <p>Refused if a bound would break, now or on release, or if the lease has ended.
+   */
   record Claim(Key key, long delta, long lease) implements Operation {
     @Override
     public Claim asBlind() {
@@ -188,7 +204,10 @@ public sealed interface Operation {
     }
   }
 
-  /** Changes the bounds of a counter, both inclusive. Refused if its value is outside them, now or when its claims are released. */
+  /**
+   * Changes the bounds of a counter, both inclusive. Refused if its value is outside them, now or
+   * when its claims are released.
+   */
   record SetBounds(Key key, long low, long high, boolean blind) implements Operation {
     /** Throws {@link IllegalArgumentException} if {@code low} is above {@code high}. */
     public SetBounds {
@@ -204,10 +223,15 @@ public sealed interface Operation {
     }
   }
 
-  /** Sets the value and the tenure of a key, frees the allocations that it had, and makes new ones for {@code demands}. Whatever deletes the row frees them. The pools never count as read.
+  /**
+   * Sets the value and the tenure of a key, frees the allocations that it had, and makes new ones
+   * for {@code demands}. Whatever deletes the row frees them. The pools never count as read.
    *
-   * <p>It is refused with a {@link PoolRefusal} if a demand is not met. It cannot be a step of a {@link ConditionalTransaction}. */
-  record Allocate(Key key, Value value, Tenure tenure, List<Demand> demands, boolean blind) implements Operation {
+   * <p>It is refused with a {@link PoolRefusal} if a demand is not met. It cannot be a step of a
+   * {@link ConditionalTransaction}.
+   */
+  record Allocate(Key key, Value value, Tenure tenure, List<Demand> demands, boolean blind)
+      implements Operation {
     /** Throws {@link IllegalArgumentException} beyond {@link Demand#PER_ROW_MAX} allocations. */
     public Allocate {
       demands = checked(demands);
@@ -219,10 +243,16 @@ public sealed interface Operation {
     }
   }
 
-  /** Replaces the allocations that a row has from the range {@code pools}, such as those of machines. Without demands, it only frees them. The row keeps its value, its lease, its deadline and its other allocations, which need no right.
+  /**
+   * Replaces the allocations that a row has from the range {@code pools}, such as those of
+   * machines. Without demands, it only frees them. The row keeps its value, its lease, its deadline
+   * and its other allocations, which need no right.
    *
-   * <p>A candidate outside the range makes the transaction invalid. A missing row is refused with {@link RefusalReason.GuardFailed}. It cannot be a step of a {@link ConditionalTransaction}. */
-  record Reallocate(Key key, KeyRange pools, List<Demand> demands, boolean blind) implements Operation {
+   * <p>A candidate outside the range makes the transaction invalid. A missing row is refused with
+   * {@link RefusalReason.GuardFailed}. It cannot be a step of a {@link ConditionalTransaction}.
+   */
+  record Reallocate(Key key, KeyRange pools, List<Demand> demands, boolean blind)
+      implements Operation {
     /** Throws {@link IllegalArgumentException} beyond {@link Demand#PER_ROW_MAX} allocations. */
     public Reallocate {
       demands = checked(demands);
@@ -250,7 +280,10 @@ public sealed interface Operation {
     }
   }
 
-  /** Sets the capacity of a pool in one dimension, even below its use. Existing allocations stay, and new ones are refused until they fit. */
+  /**
+   * Sets the capacity of a pool in one dimension, even below its use. Existing allocations stay,
+   * and new ones are refused until they fit.
+   */
   record SetCapacity(Key key, String dimension, long capacity) implements Operation {
     /** Throws {@link IllegalArgumentException} for what {@link Amounts} does not allow. */
     public SetCapacity {
@@ -279,7 +312,11 @@ public sealed interface Operation {
     }
   }
 
-  /** Deletes the rows in the range {@code rows} that hold an allocation of the pool {@code key}, which frees all their allocations. A missing pool has no holders. It has the limits of {@link DeleteRange}, and needs the right to write {@code rows}. */
+  /**
+   * Deletes the rows in the range {@code rows} that hold an allocation of the pool {@code key},
+   * which frees all their allocations. A missing pool has no holders. It has the limits of {@link
+   * DeleteRange}, and needs the right to write {@code rows}.
+   */
   record DeleteHolders(Key key, KeyRange rows) implements Operation {
     @Override
     public DeleteHolders asBlind() {

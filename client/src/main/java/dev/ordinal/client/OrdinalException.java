@@ -27,7 +27,8 @@ public final class OrdinalException extends StoreException {
     this.newHistory = null;
   }
 
-  OrdinalException(String message, @Nullable RetainedRange retained, @Nullable HistoryId newHistory) {
+  OrdinalException(
+      String message, @Nullable RetainedRange retained, @Nullable HistoryId newHistory) {
     super(message);
     this.kind = Kind.OUT_OF_RANGE;
     this.retained = retained;

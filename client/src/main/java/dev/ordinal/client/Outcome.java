@@ -37,7 +37,8 @@ public sealed interface Outcome {
   default Optional<PoolRefusal> poolRefusal(int group) {
     GroupOutcome outcome =
         switch (this) {
-          case Committed committed when !committed.groups().isEmpty() -> committed.groups().get(group);
+          case Committed committed when !committed.groups().isEmpty() ->
+              committed.groups().get(group);
           case Refused refused -> refused.groups().get(group);
           default -> null;
         };

@@ -117,7 +117,17 @@ public final class PlacementRequest {
   }
 
   Task task() {
-    return new Task(key, value, size, options.filter, options.ranking, options.sharedDemands, options.localDemands, options.guards, options.writes, options.tenure);
+    return new Task(
+        key,
+        value,
+        size,
+        options.filter,
+        options.ranking,
+        options.sharedDemands,
+        options.localDemands,
+        options.guards,
+        options.writes,
+        options.tenure);
   }
 
   @Override

@@ -35,7 +35,7 @@ public final class PlacementWait {
   /**
    * A copy that reserves the machines that are closest to fitting, so that no scheduler can
    * overtake the task there. It still takes other machines if they become free first. While all
-   * suitable machines are reserved, it waits for its turn. 
+   * suitable machines are reserved, it waits for its turn.
    *
    * <p>The reservation is a row whose key is {@code prefix} followed by the task's key. It also
    * holds the task's further demands, which must be free, such as a quota or a port. It ends about

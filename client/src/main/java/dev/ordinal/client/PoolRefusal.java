@@ -5,9 +5,11 @@ import java.util.Optional;
 
 /**
  * Why a pool made the store refuse a group. If a demand fit none of its candidates, this describes
- * the first exhausted candidate, or else the first closed one, or else the first one. {@link Outcome#poolRefusal} and {@link Refusal#reason} return it.
+ * the first exhausted candidate, or else the first closed one, or else the first one. {@link
+ * Outcome#poolRefusal} and {@link Refusal#reason} return it.
  *
- * @param key the pool; for the limits of a row, a lease or a transaction, the row that exceeded them
+ * @param key the pool; for the limits of a row, a lease or a transaction, the row that exceeded
+ *     them
  * @param dimension empty, with a shortfall of 0, if the problem is not about one
  * @param shortfall how much is missing, where the {@link Problem} says so
  * @param present the amount, the count or the limit that the {@link Problem} names
@@ -15,7 +17,14 @@ import java.util.Optional;
  * @param holders for {@link Problem#IN_USE}, up to three holders that the caller may read
  */
 public record PoolRefusal(
-    Problem problem, Key key, String dimension, long shortfall, long present, Optional<UnmetDemand> unmetDemand, List<Key> holders) implements RefusalReason.OnKey {
+    Problem problem,
+    Key key,
+    String dimension,
+    long shortfall,
+    long present,
+    Optional<UnmetDemand> unmetDemand,
+    List<Key> holders)
+    implements RefusalReason.OnKey {
   /** Copies the list. */
   public PoolRefusal {
     holders = List.copyOf(holders);
@@ -70,7 +79,16 @@ public record PoolRefusal(
    * @param taken how much of the exhausted dimension the transaction itself had already taken
    */
   public record UnmetDemand(
-      Key row, int demand, int alternative, int exhausted, int tooSmall, int reserved, int closed, int missing, long capacity, long taken) {
+      Key row,
+      int demand,
+      int alternative,
+      int exhausted,
+      int tooSmall,
+      int reserved,
+      int closed,
+      int missing,
+      long capacity,
+      long taken) {
     /** Whether waiting cannot help, because each candidate is too small or missing. */
     public boolean neverFits() {
       return closed == 0 && exhausted == tooSmall;

@@ -1,7 +1,8 @@
 package dev.ordinal.client;
 
 /**
- * Why a group was refused, for an exhaustive {@code switch}; see {@link Refusal#reason}. Whatever a pool refuses is a {@link PoolRefusal}.
+ * Why a group was refused, for an exhaustive {@code switch}; see {@link Refusal#reason}. Whatever a
+ * pool refuses is a {@link PoolRefusal}.
  *
  * <p>If the store omitted a range because it is too long, the range of all keys stands in.
  */
@@ -17,7 +18,16 @@ public sealed interface RefusalReason {
 
   /** One key is the cause. */
   sealed interface OnKey extends RefusalReason
-      permits Written, Deleted, OutOfBounds, GuardFailed, CounterGuardFailed, NotACounter, IsACounter, CounterExists, ValueExcluded, PoolRefusal {
+      permits Written,
+          Deleted,
+          OutOfBounds,
+          GuardFailed,
+          CounterGuardFailed,
+          NotACounter,
+          IsACounter,
+          CounterExists,
+          ValueExcluded,
+          PoolRefusal {
     /** That key. */
     Key key();
   }
@@ -57,9 +67,7 @@ public sealed interface RefusalReason {
   /** A new counter on a key that exists. */
   record CounterExists(Key key) implements OnKey {}
 
-  /**
-   * New bounds exclude the counter's {@code value}, or what that becomes when leases end.
-   */
+  /** New bounds exclude the counter's {@code value}, or what that becomes when leases end. */
   record ValueExcluded(Key key, long value) implements OnKey {}
 
   /**
@@ -71,9 +79,7 @@ public sealed interface RefusalReason {
   /** A guard, put or claim names a lease that has ended or never existed. */
   record LeaseEnded() implements RefusalReason {}
 
-  /**
-   * The limit on keys or claims is reached, for this lease or for all leases together.
-   */
+  /** The limit on keys or claims is reached, for this lease or for all leases together. */
   record LeaseFull() implements RefusalReason {}
 
   /** A reason of a newer store. {@link Refusal#explanation} tells it. */

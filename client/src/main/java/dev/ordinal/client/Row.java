@@ -62,7 +62,7 @@ public final class Row {
   public Content content() {
     if (content == null) {
       throw new IllegalStateException(
-          "the content of %s was left out, because only keys were asked for; read it from a snapshot"
+          "%s has no content, because only keys were asked for; read it from a snapshot"
               .formatted(key));
     }
     return content;

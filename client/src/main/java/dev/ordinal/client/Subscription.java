@@ -16,7 +16,6 @@ public interface Subscription extends AutoCloseable {
     /** Receives the next record. */
     void accept(JournalRecord record);
 
-
     /** Everything through {@code order} that matches was delivered. */
     default void onProgress(OrderId order) {}
 

@@ -1,6 +1,5 @@
 package dev.ordinal.client;
 
-
 /**
  * The guards and writes that a transaction takes, be it in a builder or in the body of {@link
  * OrdinalClient#transact}. Each method returns this object, for further calls.

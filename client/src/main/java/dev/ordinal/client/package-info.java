@@ -82,7 +82,8 @@
  * number, so the store applies the transaction at most once. {@link
  * dev.ordinal.client.OrdinalClient#queryOutcome} looks the outcome up later.
  *
- * <p><b>Operate.</b> {@link dev.ordinal.client.admin} has the calls for members, retention and access rules.
+ * <p><b>Operate.</b> {@link dev.ordinal.client.admin} has the calls for members, retention and
+ * access rules.
  */
 @NullMarked
 package dev.ordinal.client;

@@ -57,7 +57,8 @@ class AmountsTest {
     assertThat(pool.allocations()).isEqualTo(7);
     assertThat(pool.fits(Amounts.NONE)).isFalse();
     assertThat(PoolText.parse(Value.of("allocations=0")).fits(Amounts.NONE)).isTrue();
-    assertThat(PoolText.parse(Value.of("allocations=1/5 allocations=2")).allocations()).isEqualTo(2);
+    assertThat(PoolText.parse(Value.of("allocations=1/5 allocations=2")).allocations())
+        .isEqualTo(2);
     for (int i = 0; i < 40; i++) {
       String name = "kind" + i % 20;
       assertThat(PoolText.parse(Value.of(name + "=1/5 allocations=1")).free())

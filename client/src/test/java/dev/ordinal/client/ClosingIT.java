@@ -89,7 +89,9 @@ class ClosingIT {
         call("retention status", client -> client.admin().retention().status()),
         call("retention change", client -> client.admin().retention().release("hold")),
         call("members", client -> client.admin().membership().list()),
-        call("change of members", client -> client.admin().membership().change(new MemberChange.Remove(3))),
+        call(
+            "change of members",
+            client -> client.admin().membership().change(new MemberChange.Remove(3))),
         call(
             "change of leaders",
             client -> {
@@ -158,7 +160,10 @@ class ClosingIT {
     busy.close();
     assertThat(last)
         .allSatisfy(each ->
-            assertThat(each.join()).isEqualTo(new Outcome.NotAccepted(Outcome.NotAccepted.Cause.CLOSED, "the client is closed")));
+            assertThat(each.join())
+                .isEqualTo(
+                    new Outcome.NotAccepted(
+                        Outcome.NotAccepted.Cause.CLOSED, "the client is closed")));
   }
 
   /** Some of them are found by the loop in its last moments. */
@@ -171,8 +176,16 @@ class ClosingIT {
     Committer committer = new Committer(loop, replicas, calls, settings);
     committer.end();
     List<CompletableFuture<Outcome>> late =
-        IntStream.range(0, 20_000).parallel().mapToObj(i -> committer.submit(put().encoded(), false).future()).toList();
-    assertThat(late).allSatisfy(each -> assertThat(each.join()).isEqualTo(new Outcome.NotAccepted(Outcome.NotAccepted.Cause.CLOSED, "the client is closed")));
+        IntStream.range(0, 20_000)
+            .parallel()
+            .mapToObj(i -> committer.submit(put().encoded(), false).future())
+            .toList();
+    assertThat(late)
+        .allSatisfy(each ->
+            assertThat(each.join())
+                .isEqualTo(
+                    new Outcome.NotAccepted(
+                        Outcome.NotAccepted.Cause.CLOSED, "the client is closed")));
     loop.close();
   }
 

@@ -121,7 +121,8 @@ class CommitTimeoutIT {
     try (OrdinalClient client = impatient()) {
       Outcome.Unknown unknown = (Outcome.Unknown) client.commit(put("a"));
       client.commit(put("b")).orThrow();
-      assertThat(journal.acknowledgedThrough(unknown.transaction().orElseThrow().session())).isZero();
+      assertThat(journal.acknowledgedThrough(unknown.transaction().orElseThrow().session()))
+          .isZero();
     }
     assertThat(journal.sessionsOpened()).isEqualTo(2);
   }
@@ -143,9 +144,13 @@ class CommitTimeoutIT {
       Outcome.Unknown unknown = (Outcome.Unknown) outcome;
       TransactionId id = unknown.transaction().orElseThrow();
       assertThat(client.queryOutcome(id))
-          .contains(new Outcome.Committed(OrderId.of(1), List.of(new GroupOutcome.Accepted(0)), Map.of()));
+          .contains(
+              new Outcome.Committed(
+                  OrderId.of(1), List.of(new GroupOutcome.Accepted(0)), Map.of()));
       assertThat(client.queryOutcomeAsync(id).join())
-          .contains(new Outcome.Committed(OrderId.of(1), List.of(new GroupOutcome.Accepted(0)), Map.of()));
+          .contains(
+              new Outcome.Committed(
+                  OrderId.of(1), List.of(new GroupOutcome.Accepted(0)), Map.of()));
     }
   }
 
@@ -158,7 +163,9 @@ class CommitTimeoutIT {
         client.commit(put("k" + i)).orThrow();
       }
       assertThat(passedOver.join())
-          .isEqualTo(new Outcome.Committed(OrderId.of(1), List.of(new GroupOutcome.Accepted(0)), Map.of()));
+          .isEqualTo(
+              new Outcome.Committed(
+                  OrderId.of(1), List.of(new GroupOutcome.Accepted(0)), Map.of()));
     }
     assertThat(journal.puts()).doesNotHaveDuplicates();
   }

@@ -296,6 +296,7 @@ class ExactlyOnceTest {
   }
 
   private static Outcome.Committed committedAt(long order) {
-    return new Outcome.Committed(OrderId.of(order), List.of(new GroupOutcome.Accepted(0)), Map.of());
+    return new Outcome.Committed(
+        OrderId.of(order), List.of(new GroupOutcome.Accepted(0)), Map.of());
   }
 }

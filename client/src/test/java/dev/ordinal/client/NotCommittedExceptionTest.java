@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 class NotCommittedExceptionTest {
   @Test
   void anUnknownOutcomeIsNotCalledUncommitted() {
-    assertThatThrownBy(new Outcome.Unknown(Optional.of(new TransactionId(4, 6)), "no answer in time")::orThrow)
+    assertThatThrownBy(
+            new Outcome.Unknown(Optional.of(new TransactionId(4, 6)), "no answer in time")::orThrow)
         .isInstanceOf(NotCommittedException.class)
         .hasMessage(
             "outcome unknown, it may have committed: no answer in time; before you commit it"
@@ -27,8 +28,11 @@ class NotCommittedExceptionTest {
   @Test
   void aRefusalIsExplainedInWords() {
     var written = new RefusalReason.Written(Key.of("k"), OrderId.of(9), 4);
-    Outcome refused = new Outcome.Refused(List.of(new Refusal(written, "k was written at order ID 9")), OrderId.of(9));
+    Outcome refused =
+        new Outcome.Refused(
+            List.of(new Refusal(written, "k was written at order ID 9")), OrderId.of(9));
 
-    assertThatThrownBy(refused::orThrow).hasMessage("not committed: refused: k was written at order ID 9");
+    assertThatThrownBy(refused::orThrow)
+        .hasMessage("not committed: refused: k was written at order ID 9");
   }
 }

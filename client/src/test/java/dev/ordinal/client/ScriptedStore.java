@@ -84,7 +84,8 @@ public final class ScriptedStore extends StoreGrpc.StoreImplBase implements Auto
       throw new UncheckedIOException(e);
     }
     this.address = "127.0.0.1:" + server.getPort();
-    SubscribeReply heartbeat = SubscribeReply.newBuilder().setHeartbeat(Heartbeat.getDefaultInstance()).build();
+    SubscribeReply heartbeat =
+        SubscribeReply.newBuilder().setHeartbeat(Heartbeat.getDefaultInstance()).build();
     var _ = heartbeats.scheduleWithFixedDelay(() -> publish(heartbeat), 1, 1, TimeUnit.SECONDS);
   }
 

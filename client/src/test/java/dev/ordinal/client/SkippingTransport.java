@@ -3,7 +3,7 @@ package dev.ordinal.client;
 import dev.ordinal.client.internal.loop.NettyTransport;
 import dev.ordinal.client.internal.loop.SerialExecutor;
 import dev.ordinal.client.internal.loop.Transport;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.common.Host;
 import io.grpc.ClientInterceptor;
 import io.grpc.Deadline;

@@ -235,9 +235,9 @@ class SubscribeTest {
     CompletableFuture<Void> reading =
         CompletableFuture.runAsync(
             () ->
-                client.admin().read(range,
-                    Duration.ofMinutes(1),
-                    record -> read.add(record.order().value())),
+                client
+                    .admin()
+                    .read(range, Duration.ofMinutes(1), record -> read.add(record.order().value())),
             work -> new Thread(work).start());
     await().until(() -> store.subscriptions().size() == 2);
     publish(6);

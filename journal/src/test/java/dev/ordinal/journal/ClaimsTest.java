@@ -22,7 +22,7 @@ import dev.ordinal.journal.validation.Horizon;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Room that is claimed, and becomes somebody's or free again. */
+/** Capacity that is claimed, and becomes somebody's or free again. */
 final class ClaimsTest {
   private static final Key FREE = Key.of("node/cpu");
   private static final Key TASK = Key.of("task");

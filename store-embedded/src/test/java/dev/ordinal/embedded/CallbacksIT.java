@@ -265,7 +265,12 @@ class CallbacksIT {
 
   private void readEndlessRange(Runnable reader) {
     long last = put().value();
-    client.admin().read(new JournalRange(OrderId.of(last - 1), OrderId.of(last + 1), List.of()), LONG, _ -> reader.run());
+    client
+        .admin()
+        .read(
+            new JournalRange(OrderId.of(last - 1), OrderId.of(last + 1), List.of()),
+            LONG,
+            _ -> reader.run());
   }
 
   @ParameterizedTest

@@ -133,9 +133,9 @@ class LostLockIT {
     assertThat(client.snapshot().scan(KeyRange.all())).isEmpty();
   }
 
-  /** A client of 0.5.0 wins without a write to the campaign row of the former leader. */
+  /** A plain put leaves the campaign row of the former leader as it is. */
   @Test
-  void aDeposedLeaderKeepsTheKeyOfAnOlderClientWithTheSameProposal() {
+  void aDeposedLeaderKeepsAKeyThatWasPutAgainWithTheSameProposal() {
     try (Lock former = acquire(true)) {
       commit(Operation.delete(KEY));
       commit(Operation.put(KEY, PROPOSAL));

@@ -132,8 +132,9 @@ class MirrorTransactionIT {
       mirror.listen(_ -> {
         OrderId last = putTotal(41);
         await()
-            .until(
-                () -> retained || client.admin().retention().moveFloor(last).range().floor().equals(last));
+            .until(() ->
+                retained
+                    || client.admin().retention().moveFloor(last).range().floor().equals(last));
         done.complete(client.transact(mirror, MirrorTransactionIT::increment));
       });
       assertThat(done.join().orThrow()).isEqualTo(42);

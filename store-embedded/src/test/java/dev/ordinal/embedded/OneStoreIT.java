@@ -111,7 +111,8 @@ class OneStoreIT {
         // These have the session and the sequences that the client would use next.
         assertThat(other.commit(put("other"))).isInstanceOf(Outcome.Committed.class);
         assertThat(other.commit(put("other"))).isInstanceOf(Outcome.Committed.class);
-        assertThat(client.queryOutcome(new TransactionId(1, 2))).containsInstanceOf(Outcome.Unknown.class);
+        assertThat(client.queryOutcome(new TransactionId(1, 2)))
+            .containsInstanceOf(Outcome.Unknown.class);
         assertThat(client.commit(put("own"))).isInstanceOf(Outcome.Committed.class);
         var row = other.snapshot().get(KEY).orElseThrow();
         assertThat(row.content()).isEqualTo(Value.of("own"));

@@ -74,10 +74,10 @@ class PlacementIT {
   }
 
   private Problem problem(Transaction.Builder transaction) {
- return ((PoolRefusal) reason(transaction)).problem();
- }
+    return ((PoolRefusal) reason(transaction)).problem();
+  }
 
- private Row row(Key key) {
+  private Row row(Key key) {
     return client.snapshot().get(key).orElseThrow();
   }
 
@@ -146,7 +146,8 @@ class PlacementIT {
     assertThat(pool.isOvercommitted()).isTrue();
     assertThat(pool.dimensions()).containsExactly("cpu", "disk", "gpu");
     assertThat(client.watchPools(List.of(A)).awaitCurrent().join().pools()).containsEntry(A, pool);
-    assertThat(PoolText.write(pool.capacity(), pool.used(), pool.reserved(), 5, true)).isEqualTo(row(A).value().text());
+    assertThat(PoolText.write(pool.capacity(), pool.used(), pool.reserved(), 5, true))
+        .isEqualTo(row(A).value().text());
   }
 
   @Test
@@ -227,7 +228,9 @@ class PlacementIT {
 
       PoolRefusal why = full.poolRefusal(0).orElseThrow();
       var unmet = new PoolRefusal.UnmetDemand(task(2), 1, 0, 1, 0, 0, 1, 1, 4, 0);
- assertThat(why).isEqualTo(new PoolRefusal(Problem.EXHAUSTED, A, "gpu", 2, 0, Optional.of(unmet), List.of()));
+      assertThat(why)
+          .isEqualTo(
+              new PoolRefusal(Problem.EXHAUSTED, A, "gpu", 2, 0, Optional.of(unmet), List.of()));
       assertThatThrownBy(full::orThrow).hasMessageContainingAll("task/2", "gpu");
       assertThat(inUse.poolRefusal(0).orElseThrow().holders()).containsExactly(task(1));
     }
@@ -239,7 +242,8 @@ class PlacementIT {
 
     assertThat(problem(place(2, demand("cpu=1", GONE)))).isEqualTo(Problem.MISSING);
     assertThat(problem(Transaction.blind().delete(A))).isEqualTo(Problem.IN_USE);
-    assertThat(problem(Transaction.blind().resizePool(A, Amounts.NONE))).isEqualTo(Problem.BELOW_USE);
+    assertThat(problem(Transaction.blind().resizePool(A, Amounts.NONE)))
+        .isEqualTo(Problem.BELOW_USE);
     Outcome overflow = client.commit(place(2, demand("cpu=" + Long.MAX_VALUE, A).forced()).build());
     assertThat(overflow.poolRefusal(0).orElseThrow().problem()).isEqualTo(Problem.TOO_LARGE);
   }

@@ -93,9 +93,17 @@ class PoolsIT {
       assertThat(own.commit(place(OTHER, 3, A, B).build()).orThrow().poolOf(OTHER)).contains(B);
       Outcome third = own.commit(place(Key.of("task/3"), 3, A, B).build());
 
-      assertThat(third.poolRefusal(0).orElseThrow()).extracting(PoolRefusal::problem, PoolRefusal::key, PoolRefusal::dimension, PoolRefusal::shortfall, PoolRefusal::present).containsExactly(Problem.EXHAUSTED, A, "cpu", 2L, 1L);
+      assertThat(third.poolRefusal(0).orElseThrow())
+          .extracting(
+              PoolRefusal::problem,
+              PoolRefusal::key,
+              PoolRefusal::dimension,
+              PoolRefusal::shortfall,
+              PoolRefusal::present)
+          .containsExactly(Problem.EXHAUSTED, A, "cpu", 2L, 1L);
       assertThatThrownBy(third::orThrow).hasMessageContaining("is free in node/a");
-      assertThat(row(OTHER).allocations()).containsExactly(new Allocation(B, cpu(3), Allocation.Kind.ORDINARY));
+      assertThat(row(OTHER).allocations())
+          .containsExactly(new Allocation(B, cpu(3), Allocation.Kind.ORDINARY));
       assertThat(row(OTHER).value()).isEqualTo(ROW);
       assertThat(row(A).value().text()).isEqualTo("cpu=3/4 gpu=0/1 allocations=1");
     }
@@ -105,7 +113,8 @@ class PoolsIT {
   void aPutKeepsTheAllocationAndThePastKeepsBoth() {
     OrderId placed = commit(place(TASK, 3, A)).order();
     commit(Transaction.blind().put(TASK, Value.of("running")));
-    assertThat(row(TASK).allocations()).containsExactly(new Allocation(A, cpu(3), Allocation.Kind.ORDINARY));
+    assertThat(row(TASK).allocations())
+        .containsExactly(new Allocation(A, cpu(3), Allocation.Kind.ORDINARY));
 
     commit(Transaction.blind().allocate(TASK, Value.of("done")));
 
@@ -208,7 +217,8 @@ class PoolsIT {
     assertThat(view.scan(KeyRange.prefix("task/")))
         .hasSize(2)
         .allSatisfy(task -> {
-          assertThat(task.allocations()).containsExactly(new Allocation(A, cpu(1), Allocation.Kind.ORDINARY));
+          assertThat(task.allocations())
+              .containsExactly(new Allocation(A, cpu(1), Allocation.Kind.ORDINARY));
           assertThatThrownBy(task::value).hasMessageContaining("only keys were asked for");
         });
   }
@@ -232,8 +242,8 @@ class PoolsIT {
     commit(Transaction.blind().delete(TASK));
 
     Row allocated = Objects.requireNonNull(changes.take().row());
- assertThat(allocated.allocations()).hasSize(1);
- assertThat(allocated.hasContent()).isFalse();
+    assertThat(allocated.allocations()).hasSize(1);
+    assertThat(allocated.hasContent()).isFalse();
     assertThat(changes.take().isDeletion()).isTrue();
   }
 }

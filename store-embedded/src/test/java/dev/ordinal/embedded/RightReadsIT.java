@@ -100,10 +100,8 @@ class RightReadsIT {
         named("get", view -> view.get(NODE)),
         named("getAsync", view -> view.getAsync(NODE).join()),
         named("getAll", view -> view.getAll(List.of(NODE))),
-        
         named("scan", view -> view.scan(NODES).toList()),
         named("scan in pages", view -> view.scan(NODES, 1).toList()),
-        
         named("count", view -> view.count(NODES)));
   }
 

@@ -1,7 +1,7 @@
 package dev.ordinal.server;
 
-import dev.ordinal.client.tls.Encryption;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.Encryption;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.terminal.TlsOptions;

@@ -10,8 +10,8 @@ import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.client.admin.AccessRule;
-import dev.ordinal.client.tls.Encryption;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.Encryption;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.server.certificate.CertificateFolder;
 import dev.ordinal.server.certificate.CertificateSubject;
@@ -114,7 +114,8 @@ class AdministratorIT {
 
       var _ =
           alice
-              .admin().access()
+              .admin()
+              .access()
               .change(
                   List.of(
                       new AccessRule.Grant("tasks", AccessRule.Right.WRITE, Key.of("task/")),

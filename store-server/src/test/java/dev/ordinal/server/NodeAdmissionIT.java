@@ -11,9 +11,9 @@ import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.client.admin.MemberChange;
 import dev.ordinal.client.admin.MemberList;
-import dev.ordinal.client.tls.Encryption;
-import dev.ordinal.client.tls.NettyTls;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.Encryption;
+import dev.ordinal.client.internal.tls.NettyTls;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.proto.admin.v1.AdminGrpc;
 import dev.ordinal.proto.admin.v1.ChangeMembersRequest;
@@ -105,10 +105,12 @@ class NodeAdmissionIT {
     awaitApplicant(4, "four");
     awaitCaughtUp(() -> cluster.server(cluster.aFollower()));
     assertThat(order(four.server())).isZero();
-    assertThat(admin.admin().membership().tryOut(new MemberChange.Add(4)).learners()).containsExactly(4);
+    assertThat(admin.admin().membership().tryOut(new MemberChange.Add(4)).learners())
+        .containsExactly(4);
     assertSnapshotRefused(4, "four", "is no member");
 
-    assertThat(admin.admin().membership().change(new MemberChange.Add(4)).learners()).containsExactly(4);
+    assertThat(admin.admin().membership().change(new MemberChange.Add(4)).learners())
+        .containsExactly(4);
     awaitCaughtUp(four::server);
     awaitBound(4, "four");
 
@@ -124,7 +126,8 @@ class NodeAdmissionIT {
     ServerSupervisor four = join(4, "four");
     awaitApplicant(4, "four");
 
-    assertThat(admin.admin().membership().change(new MemberChange.Replace(old, 4)).voters()).contains(4);
+    assertThat(admin.admin().membership().change(new MemberChange.Replace(old, 4)).voters())
+        .contains(4);
     awaitCaughtUp(four::server);
     await("the old one learns of its removal")
         .until(() -> cluster.server(old).replica().consensus().configuration().member(old) == null);
@@ -187,7 +190,8 @@ class NodeAdmissionIT {
     ServerSupervisor four = join(4, "four");
     awaitApplicant(4, "four");
     assertRefused(new MemberChange.Add(4), "--name");
-    assertThat(admin.admin().membership().change(new MemberChange.Add(4, "four")).learners()).contains(4);
+    assertThat(admin.admin().membership().change(new MemberChange.Add(4, "four")).learners())
+        .contains(4);
     awaitCaughtUp(four::server);
     awaitBound(4, "four");
     assertRefused(new MemberChange.Replace(1, 4, "web"), "has the certificate name 'four'");

@@ -1,8 +1,8 @@
 package dev.ordinal.http;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import dev.ordinal.client.tls.Encryption;
-import dev.ordinal.client.tls.HttpTls;
+import dev.ordinal.client.internal.tls.Encryption;
+import dev.ordinal.client.internal.tls.HttpTls;
 import dev.ordinal.common.ListenFailure;
 import dev.ordinal.common.TimerEventLoop;
 import io.netty.bootstrap.ServerBootstrap;

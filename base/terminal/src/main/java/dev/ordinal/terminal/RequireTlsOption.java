@@ -1,6 +1,6 @@
 package dev.ordinal.terminal;
 
-import dev.ordinal.client.tls.Encryption;
+import dev.ordinal.client.internal.tls.Encryption;
 import picocli.CommandLine.Option;
 
 /** For programs with an HTTP port, beside {@link TlsOptions}. */

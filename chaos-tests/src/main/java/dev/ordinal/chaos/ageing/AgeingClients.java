@@ -28,7 +28,7 @@ final class AgeingClients {
   private static final int LARGE_BYTES = 24_000;
   private static final long TTL_MILLIS = 600_000;
 
-  /** One client in so many ends without closing its session and its lease. */
+  /** One client in this many ends without closing its session and its lease. */
   private static final int CRASHES = 20;
 
   private static final Amounts ONE_ROW = Amounts.of("rows=1");
@@ -48,7 +48,9 @@ final class AgeingClients {
     this.random = new SplittableRandom(seed);
   }
 
-  /** The pools have room only for the live rows, so a leak soon makes the store refuse a write. */
+  /**
+   * The pools have capacity only for the live rows, so a leak soon makes the store refuse a write.
+   */
   void createPools(AgedReplica replica) {
     var _ =
         replica.decide(new Command.Configure(new SettingsChange.RaiseLevel(FeatureLevel.NEWEST)));

@@ -14,7 +14,7 @@ enum Gauge {
   final String label;
   final String unit;
 
-  /** A rise by this much is no growth: the figure varies so much by itself. */
+  /** A rise by this much is no growth, but the normal variation of the figure. */
   final double noise;
 
   Gauge(String label, String unit, double noise) {

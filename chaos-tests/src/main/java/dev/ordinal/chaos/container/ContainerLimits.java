@@ -21,10 +21,12 @@ public final class ContainerLimits {
   /** The engine accepts no lower limit. */
   private static final long MEMORY_BYTES_MIN = 6 << 20;
 
-  /** The kernel hands out memory in batches of this size. With less room, it refuses the next. */
+  /**
+   * The kernel hands out memory in batches of this size. With less capacity, it refuses the next.
+   */
   private static final long STEP_BYTES = 256 << 10;
 
-  /** After so many refused limits, the used memory is read again. */
+  /** After this many refused limits, the used memory is read again. */
   private static final int STEPS_MAX = 32;
 
   /**

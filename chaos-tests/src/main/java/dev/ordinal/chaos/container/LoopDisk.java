@@ -15,7 +15,7 @@ import java.time.Duration;
  * what nobody synced, and refuses everything until it is mounted anew.
  */
 final class LoopDisk implements AutoCloseable {
-  /** Sparse: only what is written takes room. */
+  /** Sparse: only what is written takes space. */
   private static final long BYTES = 4L << 30;
 
   /** Of the file system's own syncs, which should not save what replicas forgot to. */

@@ -17,7 +17,7 @@ import java.util.concurrent.locks.LockSupport;
  * in both.
  */
 final class PacketNetwork implements Network {
-  /** For so long every packet is answered by a reset: heartbeats are much more frequent. */
+  /** For this long every packet is answered by a reset: heartbeats are much more frequent. */
   private static final long RESET_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
   private static final String LOSE = "-j DROP";

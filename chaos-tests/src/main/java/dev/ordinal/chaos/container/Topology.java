@@ -41,7 +41,7 @@ record Topology(
 
   private static final String ANYWHERE = "0.0.0.0:";
 
-  /** The address of a node is so much more than its number, and even more after it has moved. */
+  /** The address of a node is this much more than its number, and even more after it has moved. */
   private static final int FIRST = 10;
 
   private static final int MOVED = 100;

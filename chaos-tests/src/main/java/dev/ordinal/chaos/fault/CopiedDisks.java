@@ -15,7 +15,9 @@ import java.util.stream.Collectors;
 
 /** Snapshots of a running replica's disk, as of a virtual machine. They need a process cluster. */
 final class CopiedDisks {
-  /** All replicas see so many commits after the snapshot. A more recent one may be undetectable. */
+  /**
+   * All replicas see this many commits after the snapshot. A more recent one may be undetectable.
+   */
   private static final long ORDERS = 200;
 
   private static final Duration PATIENCE = Duration.ofMinutes(2);

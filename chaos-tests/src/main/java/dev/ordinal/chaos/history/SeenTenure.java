@@ -5,6 +5,6 @@ public sealed interface SeenTenure {
   /** Until {@code lease} ends. */
   record Leased(long lease) implements SeenTenure {}
 
-  /** For so long, on the clock of spans. */
+  /** For this long, on the clock of spans. */
   record Limited(long time) implements SeenTenure {}
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Asks every replica by itself what it holds, and whether that is the same. */
 public final class Agreement {
-  /** So long a replica may need to reach what the others have. */
+  /** The time that a replica may need to catch up with the others. */
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private final long order;

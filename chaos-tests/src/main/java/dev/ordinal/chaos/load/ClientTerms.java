@@ -209,9 +209,9 @@ public final class ClientTerms {
   }
 
   private static SeenContent content(Row row) {
- return switch (row.content()) {
- case Value _ when row.isPool() -> PoolTerms.content(row.pool());
- case Value value -> SeenContent.of(text(value.toBytes()), PoolTerms.held(row));
+    return switch (row.content()) {
+      case Value _ when row.isPool() -> PoolTerms.content(row.pool());
+      case Value value -> SeenContent.of(text(value.toBytes()), PoolTerms.held(row));
       case Counter counter ->
           new SeenContent.Counter(counter.value(), counter.low(), counter.high());
     };

@@ -24,7 +24,7 @@ final class KilledScheduler implements AutoCloseable {
           "-Xmx64m",
           "--sun-misc-unsafe-memory-access=allow");
 
-  /** Of so many commits it was told when it is killed. */
+  /** It is killed after it has seen this many commits. */
   private static final int COMMITS_MIN = 5;
 
   private static final Pattern ANSWER = Pattern.compile("\\d+\\.(\\d+) ([a-z]+[-\\d ]*)");

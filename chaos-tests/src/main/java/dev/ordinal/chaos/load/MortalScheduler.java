@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  * Workload#gang} of its number and 1, 2, 3, …
  */
 public final class MortalScheduler {
-  /** So many gangs, or fewer, are without an answer at any time. */
+  /** This many gangs, or fewer, are without an answer at any time. */
   static final int UNDER_WAY_MAX = 8;
 
   /** Whoever forgets to kill it is not bothered for ever. */

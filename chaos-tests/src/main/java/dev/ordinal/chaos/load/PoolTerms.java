@@ -80,7 +80,7 @@ final class PoolTerms {
   }
 
   static List<SeenAllocation> held(Row row) {
- return row.allocations().stream()
+    return row.allocations().stream()
         .map(each ->
             new SeenAllocation(
                 ClientTerms.text(each.pool()), SeenAmounts.of(each.amounts().toMap())))

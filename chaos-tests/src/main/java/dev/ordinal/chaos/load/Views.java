@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
  * never ask for a current view, because that would move them to the leader.
  */
 public final class Views implements AutoCloseable {
-  /** Each client begins at a random replica. With so many, a replica rarely has none. */
+  /** Each client begins at a random replica. With this many, a replica rarely has none. */
   private static final int CLIENTS_PER_REPLICA = 3;
 
   private static final List<Key> PREFIXES = List.of(Key.of(PoolJudge.POOLS + "node/"));

@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * one, perhaps to another node. Copies may arrive late, and long after their client has its answer.
  */
 final class Call implements Asker {
-  /** Of so many times that no answer comes, a client gives up once. */
+  /** A client gives up after one in this many missing answers. */
   private static final int PERSISTENCE = 8;
 
-  /** Of so many copies one is followed by another at once: its connection was lost. */
+  /** One in this many copies is followed by another at once: its connection was lost. */
   private static final int CONNECTIONS_LOST = 6;
 
   /**

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 final class LeaseHolder {
   private static final long NONE = 0;
 
-  /** After so many signs of life a lease is given up, or forgotten. */
+  /** After this many signs of life a lease is given up, or forgotten. */
   private static final int LEASE_CALLS = 16;
 
   private final int number;

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
  * each key by itself, and that costs more the more has happened to it.
  */
 final class KeyPool {
-  /** A transaction can read so many of its keys at once, whatever else it reads. */
+  /** A transaction can read this many of its keys at once, whatever else it reads. */
   private static final int RECENT_MAX = 1_000;
 
   private final String prefix;

@@ -46,7 +46,7 @@ final class Placements {
         (id, _, seen) -> gang(id, least, size, emptiestFirst(seen)));
   }
 
-  /** Two tasks, which do not look where there is room. */
+  /** Two tasks, which do not look where there is capacity. */
   static SeenTransaction gang(int client, int number) {
     List<Integer> nodes = new ArrayList<>(IntStream.rangeClosed(1, NODES).boxed().toList());
     Collections.rotate(nodes, number);

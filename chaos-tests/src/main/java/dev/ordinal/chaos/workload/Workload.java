@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Draws what clients do: writes, swaps and deletes of registers; appends to lists after a look at
  * some; rooms that one may enter only if nobody is there; counters near their bounds; transfers
- * between accounts; notes that end by themselves; room that is claimed for a while; tasks that
+ * between accounts; notes that end by themselves; capacity that is claimed for a while; tasks that
  * schedulers place, by counters and in resource pools; reads of all that, now and at order IDs of
  * the past. Safe for use by several threads.
  */
@@ -43,7 +43,7 @@ public final class Workload {
 
   private static final int REGISTER_USES_MAX = 150;
 
-  /** What may take effect at any time is as dear to a judge as so many others. */
+  /** An operation that may take effect at any time costs a judge as much as this many others. */
   private static final int USES_IN_DOUBT = 30;
 
   private static final long NANOS_A_MILLI = 1_000_000;

@@ -192,7 +192,7 @@ class LoopbackNetworkTest {
     return new Socket(InetAddress.getLoopbackAddress(), door, origin, 0);
   }
 
-  /** So many bytes, or all until the end. */
+  /** This many bytes, or all until the end. */
   private static String heard(Socket by, int bytes) throws IOException {
     return new String(by.getInputStream().readNBytes(bytes), StandardCharsets.US_ASCII);
   }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Of sound histories of whole systems that are spoiled in one place, none is let pass. */
 class SpoiledHistoriesIT {
-  /** Of each run so many places at most. */
+  /** Of each run this many places at most. */
   private static final int PLACES_MAX = 10;
 
   private static final int SPOILED_MIN = 5;

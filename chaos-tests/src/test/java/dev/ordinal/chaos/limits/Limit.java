@@ -36,7 +36,7 @@ import java.util.function.IntFunction;
  * A limit on what one request may hold, and how to pass it.
  *
  * @param what as {@code LimitExceeded} names it
- * @param request encodes one with so many
+ * @param request encodes one with this many
  * @param far the most that is tried
  */
 record Limit(
@@ -106,7 +106,7 @@ record Limit(
             MILLIONS));
   }
 
-  /** A commit that passes no limit, of a transaction with so many values of 1 MiB. */
+  /** A commit that passes no limit, of a transaction with this many values of 1 MiB. */
   static byte[] commit(String key, int values) {
     Alternative.Builder puts = Alternative.newBuilder();
     ByteString value = ByteString.copyFrom(new byte[MIB]);

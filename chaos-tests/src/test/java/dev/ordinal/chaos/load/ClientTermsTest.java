@@ -78,12 +78,15 @@ class ClientTermsTest {
   void onlyWhatMayHaveHappenedIsUnknown() {
     assertThat(
             ClientTerms.told(
-                new Outcome.Committed(OrderId.of(3), List.of(new GroupOutcome.Accepted(0)), Map.of())))
+                new Outcome.Committed(
+                    OrderId.of(3), List.of(new GroupOutcome.Accepted(0)), Map.of())))
         .isEqualTo(new Told.Committed(3));
     assertThat(ClientTerms.told(new Outcome.Refused(List.of(), OrderId.of(3))))
         .isEqualTo(new Told.Refused(3));
-    assertThat(ClientTerms.told(new Outcome.NotAccepted(Outcome.NotAccepted.Cause.UNAVAILABLE, ""))).isEqualTo(new Told.Dropped());
-    assertThat(ClientTerms.told(new Outcome.Unknown(Optional.of(new TransactionId(1, 1)), ""))).isEqualTo(new Told.Unknown());
+    assertThat(ClientTerms.told(new Outcome.NotAccepted(Outcome.NotAccepted.Cause.UNAVAILABLE, "")))
+        .isEqualTo(new Told.Dropped());
+    assertThat(ClientTerms.told(new Outcome.Unknown(Optional.of(new TransactionId(1, 1)), "")))
+        .isEqualTo(new Told.Unknown());
   }
 
   @Test
@@ -112,6 +115,11 @@ class ClientTermsTest {
         OrderId.of(1),
         new JournalRecord.Author(1, 1, 1),
         labels,
-        List.of(new dev.ordinal.client.Change(KEY, Row.of(KEY, new Counter(1, 0, 2), OrderId.of(1)), OrderId.NONE)), Value.of("digest"), Optional.empty(), Optional.empty());
+        List.of(
+            new dev.ordinal.client.Change(
+                KEY, Row.of(KEY, new Counter(1, 0, 2), OrderId.of(1)), OrderId.NONE)),
+        Value.of("digest"),
+        Optional.empty(),
+        Optional.empty());
   }
 }

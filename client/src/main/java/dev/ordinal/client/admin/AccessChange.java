@@ -4,7 +4,7 @@ import dev.ordinal.client.OrderId;
 import java.util.List;
 
 /**
- * The result of a change of access rules. 
+ * The result of a change of access rules.
  *
  * @param order an order ID from which the rules are as requested
  * @param unchanged the rules were already as requested, and nothing was written

@@ -4,7 +4,7 @@ import dev.ordinal.client.Key;
 import org.jspecify.annotations.Nullable;
 
 /** One rule of role-based access control. */
-public sealed interface AccessRule  {
+public sealed interface AccessRule {
   /** Turns access control on. Without this rule, everybody may do everything. */
   record Enforced() implements AccessRule {}
 
@@ -48,7 +48,10 @@ public sealed interface AccessRule  {
   enum Right {
     /** Reads the keys. */
     READ,
-    /** Includes {@link #READ}, and allocates from pools. It cannot change a pool, or force an allocation. */
+    /**
+     * Includes {@link #READ}, and allocates from pools. It cannot change a pool, or force an
+     * allocation.
+     */
     ALLOCATE,
     /** Includes {@link #ALLOCATE}, and writes the keys. */
     WRITE,

@@ -9,7 +9,6 @@ import java.util.OptionalLong;
  * @param remainingMillis what was left of its lease or time to live; also empty if it had none
  * @param claimed what claims had added to a counter's value, modulo 2^64
  */
-
 public record LeaseTrace(OptionalLong remainingMillis, OptionalLong claimed) {
   /** For a key that depended on no lease. */
   public static final LeaseTrace NONE = new LeaseTrace(OptionalLong.empty(), OptionalLong.of(0));

@@ -63,8 +63,7 @@ public record MemberList(
       String peerAddress,
       @Nullable Progress progress,
       String certificateName,
-      boolean awaitsAdmission) {
-  }
+      boolean awaitsAdmission) {}
 
   /**
    * The replication progress of a node.

@@ -30,7 +30,11 @@ public record ReplicaStatus(
     Value digest,
     Log log,
     List<Member> members,
-    Figures figures, String featureLevel, StoreSpace space, Optional<BackupStatus> lastBackup, CommitTimes commitTimes) {
+    Figures figures,
+    String featureLevel,
+    StoreSpace space,
+    Optional<BackupStatus> lastBackup,
+    CommitTimes commitTimes) {
   public ReplicaStatus {
     members = List.copyOf(members);
   }

@@ -21,7 +21,8 @@ public interface Retention {
   RetentionStatus setPolicy(RetentionPolicy policy);
 
   /**
-   * Limits the size of the state on each member's disk. The disks may limit it further; {@link ReplicaStatus#space} shows the quota in force.
+   * Limits the size of the state on each member's disk. The disks may limit it further; {@link
+   * ReplicaStatus#space} shows the quota in force.
    *
    * @param bytes at least 16 MiB; 0: only the disks limit it
    */

@@ -1,5 +1,6 @@
 /**
- * The calls for those who operate a store: its members, its retention, its access rules, its leases and the status of its replicas. {@link dev.ordinal.client.OrdinalClient#admin} is the entry.
+ * The calls for those who operate a store: its members, its retention, its access rules, its leases
+ * and the status of its replicas. {@link dev.ordinal.client.OrdinalClient#admin} is the entry.
  *
  * <pre>{@code
  * MemberList members = client.admin().membership().list();

@@ -56,8 +56,8 @@ import dev.ordinal.client.internal.read.SharedReads;
 import dev.ordinal.client.internal.read.StoreSnapshot;
 import dev.ordinal.client.internal.read.StoreTimeline;
 import dev.ordinal.client.internal.read.ViewReads;
-import dev.ordinal.client.internal.transact.ReadThroughView;
 import dev.ordinal.client.internal.transact.Transactor;
+import dev.ordinal.client.internal.transact.ViewSources;
 import dev.ordinal.client.internal.watch.LocalPoolWatch;
 import dev.ordinal.client.internal.watch.PoolWatchState;
 import dev.ordinal.client.internal.wire.RowCodec;
@@ -69,7 +69,6 @@ import dev.ordinal.proto.store.v1.QueryOutcomeRequest;
 import dev.ordinal.proto.store.v1.ReadReply;
 import dev.ordinal.proto.store.v1.StoreGrpc;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -78,7 +77,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -109,6 +107,7 @@ public final class StoreClient implements OrdinalClient {
   private final Locks locks;
   private final ContendedKeys contended = new ContendedKeys();
   private final RetryLoops loops;
+  private final ViewSources views;
 
   /** Fetches an order ID that covers every acknowledged commit. */
   private final CoalescedRequest<StoreSnapshot.Pin> current =
@@ -128,6 +127,7 @@ public final class StoreClient implements OrdinalClient {
     this.calls = new Calls(loop, replicas, settings.readTimeout());
     this.own = new Calls(loop, replicas, settings.readTimeout());
     this.reads = new SharedReads(calls, loop);
+    this.views = new ViewSources(calls, contended);
     this.committer = new Committer(loop, replicas, own, settings);
     this.leases = new LeaseKeeper(loop, replicas, calls);
     this.locks = new Locks(this, loop, settings.commitTimeout());
@@ -141,7 +141,8 @@ public final class StoreClient implements OrdinalClient {
 
   @Override
   public CompletableFuture<Outcome> commitAsync(Transaction transaction) {
-    CompletableFuture<Outcome> outcome = committer.submit(Internals.encoded(transaction), false).future();
+    CompletableFuture<Outcome> outcome =
+        committer.submit(Internals.encoded(transaction), false).future();
     if (transaction.readOrder().isEmpty()) {
       return outcome;
     }
@@ -181,7 +182,9 @@ public final class StoreClient implements OrdinalClient {
   @Override
   public CompletableFuture<Evaluation> evaluateAsync(ConditionalTransaction transaction) {
     PendingCommit commit = committer.submit(Internals.encoded(transaction), false);
-    return commit.future().thenApply(outcome -> OutcomeCodec.evaluation(outcome, commit.evaluated()));
+    return commit
+        .future()
+        .thenApply(outcome -> OutcomeCodec.evaluation(outcome, commit.evaluated()));
   }
 
   /** Waits for a commit. An interrupt or a blocked loop gives an unknown outcome. */
@@ -191,7 +194,8 @@ public final class StoreClient implements OrdinalClient {
       return loop.await(commit.get(), settings.commitTimeout());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return unknown.apply(new Outcome.Unknown(Optional.empty(), "interrupted while waiting for the outcome"));
+      return unknown.apply(
+          new Outcome.Unknown(Optional.empty(), "interrupted while waiting for the outcome"));
     } catch (OrdinalException blockedByCallback) {
       return unknown.apply(
           new Outcome.Unknown(Optional.empty(), String.valueOf(blockedByCallback.getMessage())));
@@ -200,77 +204,25 @@ public final class StoreClient implements OrdinalClient {
 
   @Override
   public <T extends @Nullable Object> Transacted<T> transact(Function<TransactionView, T> body) {
-    return transact(
-        new Transactor.Views() {
-          @Override
-          public ReadView current() {
-            return StoreSnapshot.toChange(calls, contended);
-          }
-
-          @Override
-          public ReadView current(Collection<Key> keys) {
-            StoreSnapshot snapshot = StoreSnapshot.toChange(calls, contended);
-            return keys.size() <= ContendedKeys.READ_MAX ? snapshot.having(keys) : snapshot;
-          }
-        },
-        body);
+    return transact(views.ofStore(), body);
   }
 
   @Override
   public <T extends @Nullable Object> Transacted<T> transact(
       Mirror mirror, Function<TransactionView, T> body) {
-    if (mirror instanceof LocalMirror local && local.hasOnlyKeys()) {
-      throw new IllegalArgumentException(
-          "transact needs values, which a mirror of keys lacks; use mirror(prefixes), or none");
-    }
-    return transact(
-        new Transactor.Views() {
-          @Override
-          public ReadView current() {
-            return StoreClient.this.current(mirror);
-          }
-
-          @Override
-          public Optional<ReadView> cached() {
-            Mirror.View view = mirror.peek();
-            return view.order().equals(OrderId.NONE)
-                ? Optional.empty()
-                : Optional.of(ReadThroughView.of(view, calls));
-          }
-        },
-        body);
+    return transact(views.of(mirror), body);
   }
 
   private <T extends @Nullable Object> Transacted<T> transact(
-      Transactor.Views views, Function<TransactionView, T> body) {
+      Transactor.Views source, Function<TransactionView, T> body) {
     loop.checkMayWait();
     Function<Transaction, CommitAttempt> commit =
-        transaction -> outcome(() -> attemptAsync(transaction), unknown -> new CommitAttempt(unknown, Optional.empty()));
-    return new Transactor(host(), views, commit, contended, settings.bounds().transactAttempts())
+        transaction ->
+            outcome(
+                () -> attemptAsync(transaction),
+                unknown -> new CommitAttempt(unknown, Optional.empty()));
+    return new Transactor(host(), source, commit, contended, settings.bounds().transactAttempts())
         .run(body);
-  }
-
-  /** A current view of the mirror, or of the store if the mirror lags or this is its thread. */
-  private ReadView current(Mirror mirror) {
-    ReadView asked = snapshot(Consistency.linearizable(), Calls.Route.LEADER);
-    if (mirror instanceof LocalMirror local && local.inOwnThread()) {
-      return asked;
-    }
-    long timeout = settings.readTimeout().dividedBy(2).toNanos();
-    CompletableFuture<Mirror.View> caughtUp = mirror.awaitCurrent();
-    try {
-      return calls.await(() ->
-          caughtUp
-              .thenApply(view -> ReadThroughView.of(view, calls))
-              .completeOnTimeout(asked, timeout, TimeUnit.NANOSECONDS));
-    } catch (OrdinalException e) {
-      if (e.kind() == OrdinalException.Kind.TIMED_OUT) {
-        return asked; // No replica serves the mirror, but reads may still work.
-      }
-      throw e;
-    } finally {
-      caughtUp.cancel(false);
-    }
   }
 
   @Override
@@ -290,7 +242,9 @@ public final class StoreClient implements OrdinalClient {
   @Override
   public <T extends @Nullable Object> CompletableFuture<Transacted<T>> transactAsync(
       Function<TransactionView, T> body) {
-    return transactAsync(body, task -> host().start("ordinal-transact", Thread.ofPlatform().daemon().factory(), task));
+    return transactAsync(
+        body,
+        task -> host().start("ordinal-transact", Thread.ofPlatform().daemon().factory(), task));
   }
 
   @Override
@@ -307,7 +261,9 @@ public final class StoreClient implements OrdinalClient {
   @Override
   public Stream<Row> holders(Key pool, KeyRange rows) {
     var request =
-        ListHoldersRequest.newBuilder().setPool(Internals.bytes(pool)).setRange(RowCodec.range(rows));
+        ListHoldersRequest.newBuilder()
+            .setPool(Internals.bytes(pool))
+            .setRange(RowCodec.range(rows));
     return RowPages.stream(
             from -> {
               if (!from.isEmpty()) {
@@ -373,7 +329,8 @@ public final class StoreClient implements OrdinalClient {
     return subscribe(new RecordTail.Span(history, after, null, true), prefixes, handler);
   }
 
-  private Subscription subscribe(RecordTail.Span span, List<Key> prefixes, Subscription.Handler handler) {
+  private Subscription subscribe(
+      RecordTail.Span span, List<Key> prefixes, Subscription.Handler handler) {
     RecordTail tail = new RecordTail(loop, replicas, span, prefixes, handler, followers::remove);
     follow(tail);
     return tail;

@@ -1,11 +1,13 @@
 /**
- * The implementation of the client. {@code StoreClient} wires its parts together. From the bottom up, they are:
+ * The implementation of the client. {@code StoreClient} wires its parts together. From the bottom
+ * up, they are:
  *
  * <ul>
  *   <li>{@code wire} and {@code loop}: encodings, and the one thread that does all I/O;
  *   <li>{@code call}: finds the replica for a call, and retries it;
  *   <li>{@code commit}, {@code read}, {@code feed} and {@code lease}: the four kinds of traffic;
- *   <li>{@code mirror}, {@code watch}, {@code transact}, {@code placer} and {@code admin}: what is built on them.
+ *   <li>{@code mirror}, {@code watch}, {@code transact}, {@code placer} and {@code admin}: what is
+ *       built on them.
  * </ul>
  */
 @Internal

@@ -33,12 +33,12 @@ final class ReportSender {
   /** Counts reports, containers and ports. It keeps a call far below a manager's limit of 1 MiB. */
   private static final int PARTS_MAX = 256;
 
-  /** A busy agent waits so long between two calls, as a commit costs more than a report. */
+  /** A busy agent waits this long between two calls, as a commit costs more than a report. */
   private static final Duration BUSY_PAUSE = Duration.ofMillis(20);
 
   private static final int BUSY_TASKS = 4;
 
-  /** A call to a manager that hangs holds back the reports of other tasks only so long. */
+  /** A call to a manager that hangs holds back the reports of other tasks only this long. */
   private static final Duration PATIENCE = Duration.ofSeconds(1);
 
   private final Host host;

@@ -2,7 +2,7 @@ package dev.ordinal.agent;
 
 import dev.ordinal.agent.runtime.ContainerLifetime;
 import dev.ordinal.agent.runtime.SimulatedRuntime;
-import dev.ordinal.client.tls.HttpTls;
+import dev.ordinal.client.internal.tls.HttpTls;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.Attribute;
 import java.net.URI;

@@ -23,7 +23,7 @@ final class UseTally {
   /** A task that uses fewer CPU units than this is idle. */
   private static final long IDLE_UNITS = 10;
 
-  /** A program takes about so much processor time only to exit. */
+  /** A program takes about this much processor time only to exit. */
   private static final long EXIT_NANOS = 20_000_000;
 
   private static final long MIB = 1 << 20;

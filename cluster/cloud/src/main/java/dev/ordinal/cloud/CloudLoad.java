@@ -160,7 +160,7 @@ final class CloudLoad extends Verb {
             Duration.ofSeconds(warmUpSeconds));
     if (plan.spareRoom() < 0) {
       throw usage(
-          "%d instances lack the room for %d of the tasks; give more --agents, or fewer tasks"
+          "%d instances lack capacity for %d of the tasks; give more --agents, or fewer tasks"
               .formatted(agents, -plan.spareRoom()));
     }
     return plan;

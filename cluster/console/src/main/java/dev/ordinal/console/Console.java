@@ -1,6 +1,6 @@
 package dev.ordinal.console;
 
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.common.ListenFailure;
 import dev.ordinal.console.cluster.page.ClusterPages;
 import dev.ordinal.console.server.ConsoleServer;

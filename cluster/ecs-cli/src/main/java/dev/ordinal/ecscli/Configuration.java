@@ -1,9 +1,9 @@
 package dev.ordinal.ecscli;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.ordinal.common.TextFile;
 import dev.ordinal.manager.client.AwsEnvironment;
 import dev.ordinal.terminal.JsonInput;
-import dev.ordinal.terminal.TextFile;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.ordinal.ecscli;
 
+import dev.ordinal.common.TextFile;
 import dev.ordinal.ecscli.compose.ComposeContext;
-import dev.ordinal.terminal.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;

@@ -166,7 +166,7 @@ record ProjectTasks(Project project) {
     started.forEach(task -> announce(task, "Starting"));
     if (!reasons.isEmpty()) {
       throw EcsException.client(
-          "no room for %d of %d tasks: %s; './ordinal cluster explain %s' says more",
+          "no capacity for %d of %d tasks: %s; './ordinal cluster explain %s' says more",
           count - started.size(),
           count,
           String.join(", ", distinct),

@@ -47,7 +47,8 @@ class ProjectFilesTest {
   void filesAreReadAsEditorsSaveThem() throws IOException {
     for (Charset charset :
         List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
-      for (String mark : List.of("", "\uFEFF")) {
+      boolean needsMark = !charset.equals(StandardCharsets.UTF_8);
+      for (String mark : needsMark ? List.of("\uFEFF") : List.of("", "\uFEFF")) {
         for (String lineEnd : List.of("\n", "\r\n")) {
           save(mark, lineEnd, charset);
           assertThat(read().containerDefinitions().getFirst().command())

@@ -47,7 +47,7 @@ public record Engine(ClusterStore store, Realm realm, InstantSource clock, Rando
    * Builds a launch for {@link ClusterStore#launch}, without planning. Tools use it to prepare a
    * cluster.
    *
-   * @param instances the best first; the store takes the first that has room
+   * @param instances the best first; the store takes the first that has capacity
    */
   public Launch launch(TaskTemplate tasks, String id, List<String> instances) {
     Catalog seen = store.latest();

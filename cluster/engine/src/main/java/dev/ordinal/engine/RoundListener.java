@@ -7,7 +7,7 @@ import dev.ordinal.engine.work.ItemResult;
 public interface RoundListener {
   RoundListener NONE = new RoundListener() {};
 
-  /** A transaction with so many tasks was sent. */
+  /** A transaction with this many tasks was sent. */
   default void sent(int tasks, long planningNanos) {}
 
   /** A transaction was answered. The calls have the order of {@link #sent}. */

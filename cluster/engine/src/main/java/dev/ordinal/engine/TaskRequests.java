@@ -101,8 +101,8 @@ public final class TaskRequests {
   }
 
   /**
-   * Starts those tasks that do not exist yet, until no instance has room. If it preempts, it waits
-   * for the victims.
+   * Starts those tasks that do not exist yet, until no instance has capacity. If it preempts, it
+   * waits for the victims.
    *
    * @param together start all or none
    * @throws EcsException if a different request with the same token has started one of them
@@ -112,8 +112,8 @@ public final class TaskRequests {
   }
 
   /**
-   * Starts the tasks that have room, and lets the others wait, as far as the queue has room for
-   * them. The queue preempts for them, so this call waits for no victim.
+   * Starts the tasks that have capacity, and lets the others wait, as far as the queue has capacity
+   * for them. The queue preempts for them, so this call waits for no victim.
    */
   public Started startOrWait(
       TaskTemplate tasks, UnplacedTask.Placement placement, List<String> ids, boolean together) {
@@ -201,7 +201,7 @@ public final class TaskRequests {
         now -> open.stream().noneMatch(task -> now.hasTask(template.cluster(), task.id())));
   }
 
-  /** Waiting work that comes first may leave room, so its starts are awaited. */
+  /** Waiting work that comes first may leave capacity, so its starts are awaited. */
   private Started placeAfterRivals(TaskTemplate template, List<NewTask> wanted, boolean together) {
     Host host = engine.store().host();
     long end = host.nanoTime() + RIVALS_WAIT_MAX.toNanos();
@@ -265,7 +265,7 @@ public final class TaskRequests {
       case ItemResult.Contended(_, int attempts) ->
           throw new EcsException(
               EcsException.Kind.SERVER,
-              "Other schedulers took the room for these tasks %d times; try again.",
+              "Other schedulers took the capacity for these tasks %d times; try again.",
               attempts);
       case ItemResult.Committed _, ItemResult.Obsolete _ -> {}
     }

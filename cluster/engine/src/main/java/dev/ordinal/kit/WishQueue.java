@@ -99,7 +99,7 @@ final class WishQueue {
     return !holders.isEmpty() && holders.contains(owner(wish.name()));
   }
 
-  /** Notes a wish of which so many tasks cannot start. Call it in the policy's order. */
+  /** Notes a wish of which this many tasks cannot start. Call it in the policy's order. */
   void add(Wish.Run wish, Shape shape, int tasks, Turn.Shortage shortage) {
     String owner = owner(wish.name());
     blocked.add(Turn.lacking(shortage, new WaitingWork(owner, shape, tasks, arrival(wish))));

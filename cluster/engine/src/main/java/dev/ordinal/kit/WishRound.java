@@ -59,7 +59,7 @@ final class WishRound {
   private final Templates templates;
   private final Map<String, WaitReason> waiting = new LinkedHashMap<>();
 
-  /** Whether the reasons for a lack of room are wanted. Each takes a look at every instance. */
+  /** Whether the reasons for a lack of capacity are wanted. Each takes a look at every instance. */
   private final boolean explains;
 
   /**
@@ -67,7 +67,7 @@ final class WishRound {
    */
   private final Map<Kind, Failure> failures = new HashMap<>();
 
-  /** Whether a reservation lends room, so that time limits decide what fits. */
+  /** Whether a reservation lends capacity, so that time limits decide what fits. */
   private final boolean isRoomLent;
 
   private int offered;
@@ -140,7 +140,7 @@ final class WishRound {
       }
     }
     long refused = round.finish().stream().filter(ItemResult.Contended.class::isInstance).count();
-    // A request would find the room still free that another copy is about to use.
+    // A request would find the capacity still free that another copy is about to use.
     boolean hasReserved = leftToOthers == 0 && queue.reserve(this::request);
     if (offered < Dispatcher.STARTS_MAX && refused == 0) {
       queue.publish(); // Otherwise more wishes wait than this pass knows of.
@@ -310,7 +310,7 @@ final class WishRound {
     return failure;
   }
 
-  /** Returns the IDs of the instances that had room, but that the wish did not choose. */
+  /** Returns the IDs of the instances that had capacity, but that the wish did not choose. */
   private List<String> declined(Shape shape, NoPlace why) {
     boolean hasRoom =
         why.refusal() != null

@@ -2,7 +2,7 @@ package dev.ordinal.manager;
 
 import com.google.common.net.HostAndPort;
 import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.client.tls.HttpTls;
+import dev.ordinal.client.internal.tls.HttpTls;
 import dev.ordinal.common.Internal;
 import dev.ordinal.http.HttpListener;
 import dev.ordinal.manager.catalog.Catalog;

@@ -28,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** A verb that prints a table whose rows a manager has made. */
 abstract class TableVerb<T> extends Verb {
-  /** The use of so many tasks takes one request. */
+  /** The use of this many tasks takes one request. */
   private static final int ROWS_A_PART = TaskUsage.TASKS_MAX;
 
   private final String operation;

@@ -36,7 +36,7 @@ final class VerbService implements CallerService {
   /** A character takes up to three bytes of a message. */
   private static final int PIECE_CHARS = 16_000;
 
-  /** Only a file of jobs is longer, so other callers cannot use up the room for inputs. */
+  /** Only a file of jobs is longer, so other callers cannot use up the space for inputs. */
   private static final int SECRET_BYTES = 128 << 10;
 
   private final ClusterStore store;
@@ -69,7 +69,7 @@ final class VerbService implements CallerService {
     int run(VerbContext context, PrintWriter out, PrintWriter err);
   }
 
-  /** Receives the input, and sends the output for so many columns, and the exit code. */
+  /** Receives the input, and sends the output for this many columns, and the exit code. */
   void run(Caller caller, MessageChannel channel, int columns, Work work)
       throws ChannelException, InterruptedException {
     ByteArrayOutputStream input = new ByteArrayOutputStream();

@@ -31,7 +31,7 @@ class BackfillIT {
 
   private static final int NODES = 32;
 
-  /** One other decision changes all later ones. So many runs of EASY show the noise. */
+  /** One other decision changes all later ones. This many runs of EASY show the noise. */
   private static final int RUNS = 20;
 
   /** A replay reports two decimal places. */

@@ -185,7 +185,7 @@ public final class JobReconciler implements Reconciler {
     return queues.computeIfAbsent(cluster, _ -> new QueueRunner(engine, clock, cluster));
   }
 
-  /** It has no cluster, so that free room does not make it due. */
+  /** It has no cluster, so that free capacity does not make it due. */
   private static Name rowsItem(TaskQueue rows) {
     return new Name("", rows.cluster() + "/" + rows.scheduler());
   }

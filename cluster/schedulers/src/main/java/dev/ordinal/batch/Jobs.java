@@ -247,7 +247,9 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
     return job(name);
   }
 
-  /** The same for many. Waiting jobs go first, or they would start in the room of the others. */
+  /**
+   * The same for many. Waiting jobs go first, or they would start in the capacity of the others.
+   */
   public void cancelAll(List<JobState> jobs, Progress progress) {
     cancelAll(jobs, "", progress);
   }

@@ -37,10 +37,10 @@ import org.jspecify.annotations.Nullable;
 /** Serves the queue of one cluster: reviews jobs, plans a pass, and has the engine commit both. */
 final class QueueRunner {
 
-  /** A pass deletes or archives at most so many jobs. */
+  /** A pass deletes or archives at most this many jobs. */
   private static final int REMOVALS_MAX = 1_000;
 
-  /** A pass reviews at most so many slices. Each start causes several reviews. */
+  /** A pass reviews at most this many slices. Each start causes several reviews. */
   private static final int REVIEWS_MAX = 5 * Dispatcher.STARTS_MAX;
 
   private static final long EXPIRY_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
@@ -202,7 +202,7 @@ final class QueueRunner {
     return !old.isEmpty();
   }
 
-  /** Returns whether there were tasks to start, or room was reserved. */
+  /** Returns whether there were tasks to start, or capacity was reserved. */
   private boolean plan() {
     Catalog seen = store.latest();
     if (empty == null) {

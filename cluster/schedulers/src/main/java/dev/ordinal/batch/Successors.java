@@ -25,7 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Starts the jobs of custom schedulers on the room that their plans have reserved, once that is
+ * Starts the jobs of custom schedulers on the capacity that their plans have reserved, once that is
  * free. So a move is completed even if its scheduler dies. For one thread.
  */
 final class Successors {

@@ -34,7 +34,7 @@ public record UnitLauncher(Engine engine, InstantSource clock, String cluster) {
 
   /** A start names the instance of each task of a unit, by rank. */
   public record Start(JobUnit unit, List<String> instances) {
-    /** Returns its request for room. Without instances, any will do. */
+    /** Returns its request for capacity. Without instances, any will do. */
     public PreemptionRequest request() {
       return new PreemptionRequest(
           unit.owner(),

@@ -188,7 +188,7 @@ final class WaitVerb extends JobVerb {
   /** The row of a small job changes with each of its tasks, which is not worth a request. */
   private static boolean mayEnd(Change change, Documents documents) {
     return Optional.ofNullable(change.row())
-.flatMap(row -> documents.tryReadPart(row, Ending.class))
+        .flatMap(row -> documents.tryReadPart(row, Ending.class))
         .map(job -> job.end() != null)
         .orElse(true);
   }

@@ -2,10 +2,10 @@ package dev.ordinal.blox;
 
 import dev.ordinal.blox.demo.BloxEndpoint;
 import dev.ordinal.blox.demo.DemoCall;
+import dev.ordinal.common.TextFile;
 import dev.ordinal.manager.program.PlainErrors;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.FatalErrors;
-import dev.ordinal.terminal.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -203,7 +203,9 @@ public final class DaemonReconciler implements Reconciler {
         deployment.id());
   }
 
-  /** The claim includes the starts that are left to other copies, so that they keep their room. */
+  /**
+   * The claim includes the starts that are left to other copies, so that they keep their capacity.
+   */
   private void claimRoom(Catalog seen, Environment environment, DaemonPlan plan) {
     List<String> lacking = new ArrayList<>(plan.crowded());
     plan.starts().values().forEach(places -> lacking.addAll(places.keySet()));

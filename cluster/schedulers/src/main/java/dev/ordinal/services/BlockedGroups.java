@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Holds the services or daemons of one cluster that wait for room. For one thread. */
+/** Holds the services or daemons of one cluster that wait for capacity. For one thread. */
 final class BlockedGroups {
   private final Dispatcher dispatcher;
   private final Map<String, WaitingWork> byGroup = new TreeMap<>();

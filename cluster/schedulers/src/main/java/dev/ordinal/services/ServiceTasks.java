@@ -47,9 +47,9 @@ public record ServiceTasks(Engine engine, InstantSource clock, ServicePreemption
   private static final long HOUR_MILLIS = 3_600_000;
 
   /**
-   * Starts this copy's share of some tasks, until no instance has room. They get the first numbers
-   * that are free in {@code seen}, across all deployments, so schedulers that see the same state
-   * start the same tasks.
+   * Starts this copy's share of some tasks, until no instance has capacity. They get the first
+   * numbers that are free in {@code seen}, across all deployments, so schedulers that see the same
+   * state start the same tasks.
    *
    * @param others how many of the free numbers belong to other starts of the same decision
    */
@@ -112,7 +112,7 @@ public record ServiceTasks(Engine engine, InstantSource clock, ServicePreemption
   }
 
   /**
-   * Claims room for the first of these starts that lacks it. The claim is void once one of its
+   * Claims capacity for the first of these starts that lacks it. The claim is void once one of its
    * tasks has started.
    */
   void claim(Catalog seen, ManagedService managed, List<Starts> all) {

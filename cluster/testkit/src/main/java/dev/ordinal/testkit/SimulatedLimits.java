@@ -26,7 +26,7 @@ public final class SimulatedLimits {
   }
 
   /**
-   * Lets every {@code RunTask} wait for room, for at most {@code time}.
+   * Lets every {@code RunTask} wait for capacity, for at most {@code time}.
    *
    * @throws IllegalArgumentException unless the time is a whole number of seconds, at least 1
    */

@@ -97,9 +97,9 @@ public final class TaskBehavior {
   }
 
   /**
-   * Returns the same for a task that uses so many CPU units and MiB. Its agent asks at each sample,
-   * and the suppliers must not wait. No idle time is skipped while such a task runs. The use of
-   * other tasks is unknown.
+   * Returns the same for a task that uses this many CPU units and MiB. Its agent asks at each
+   * sample, and the suppliers must not wait. No idle time is skipped while such a task runs. The
+   * use of other tasks is unknown.
    */
   public TaskBehavior uses(IntSupplier cpu, IntSupplier memory) {
     return new TaskBehavior(

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * What several schedulers start that have seen the same two instances, each with room for one task.
+ * What several schedulers start that have seen the same two instances, each with capacity for one
+ * task.
  */
 @OrdinalTest(shippedSchedulers = false)
 class LaunchIT {

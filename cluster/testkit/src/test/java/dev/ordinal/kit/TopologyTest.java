@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Rack a has two instances, and rack b has three. Each instance has room for two tasks. */
+/** Rack a has two instances, and rack b has three. Each instance has capacity for two tasks. */
 @OrdinalTest
 class TopologyTest {
   private static final InstanceSpec MACHINE = InstanceSpec.of(2_048, 1_000);

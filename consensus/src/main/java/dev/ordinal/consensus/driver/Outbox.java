@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  */
 final class Outbox {
   /**
-   * Only a disk that hangs lets so many messages wait for one group. Further ones are dropped, as
+   * Only a disk that hangs lets this many messages wait for one group. Further ones are dropped, as
    * the network might drop them.
    */
   static final int HELD_FOR_GROUP_MAX = 4_096;

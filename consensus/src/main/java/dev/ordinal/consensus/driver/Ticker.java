@@ -35,7 +35,9 @@ final class Ticker {
     return ticks;
   }
 
-  /** Plans a sleep until so many {@code ticks} are due. Returns its length; 0 if one is due now. */
+  /**
+   * Plans a sleep until this many {@code ticks} are due. Returns its length; 0 if one is due now.
+   */
   long planSleep(int ticks) {
     long untilFirst = dueNanos - nanoClock.getAsLong();
     if (untilFirst <= 0) {

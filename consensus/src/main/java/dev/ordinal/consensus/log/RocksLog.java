@@ -25,7 +25,7 @@ public final class RocksLog implements LogStore {
   /** While groups are written, the mark is synced this often, unless the disk is slow. */
   private static final long MARK_AGE_NANOS = 1_000_000_000L;
 
-  /** Commits wait behind the mark, so it gets at most one sync in so many. */
+  /** Commits wait behind the mark, so it gets at most one sync in this many. */
   private static final int SYNCS_PER_MARK = 10;
 
   private final LogDatabase database;

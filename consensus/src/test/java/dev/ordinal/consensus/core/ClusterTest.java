@@ -73,7 +73,7 @@ class ClusterTest {
     assertThat(cluster.observations).anyMatch(Observation.FellBehind.class::isInstance);
   }
 
-  /** With room for few entries in memory. */
+  /** With space for few entries in memory. */
   private static Settings forgetful() {
     Settings usual = Settings.DEFAULT;
     return new Settings(

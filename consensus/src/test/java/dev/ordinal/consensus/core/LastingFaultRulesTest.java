@@ -38,7 +38,7 @@ class LastingFaultRulesTest {
     assertThat(ticksUntilItStepsDown(leader, 1)).isEqualTo(Pace.TIMEOUTS_MAX * TIMEOUT + 1);
   }
 
-  /** Both followers answer every heartbeat, have {@code received} so much, and sync nothing. */
+  /** Both followers answer every heartbeat, have {@code received} this much, and sync nothing. */
   private static int ticksUntilItStepsDown(Subject leader, long received) {
     for (int ticks = 1; ticks < 100 * TIMEOUT; ticks++) {
       for (Action action : leader.tick(1)) {

@@ -129,7 +129,9 @@ class LeaseRulesTest {
     return subject;
   }
 
-  /** Member 2 echoes the next heartbeat and holds for so long; the tick in which that was sent. */
+  /**
+   * Member 2 echoes the next heartbeat and holds for this long; the tick in which that was sent.
+   */
   private static long echoed(Subject leader, long heldMicros) {
     List<Action> effects = List.of();
     while (effects.stream().noneMatch(LeaseRulesTest::isHeartbeat)) {

@@ -17,7 +17,7 @@ final class Tail {
   private static final int ORDERS_MAX = 1 << 16;
   private static final int RECORDS_MAX = 1 << 13;
 
-  /** So much stays after all subscribers have passed it, for those that reconnect. */
+  /** This much stays after all subscribers have passed it, for those that reconnect. */
   private static final long PASSED_BYTES = 512 << 10;
 
   private final long bytesMax;

@@ -16,7 +16,7 @@ public final class MergePolicy {
 
   private static final int RUN_FILES_MIN = 8;
 
-  /** So many small files are merged even if a larger one must be copied with them. */
+  /** This many small files are merged even if a larger one must be copied with them. */
   private static final int CROWD_FILES = 128;
 
   /** These two bound the time and the free space that one merge needs. */
@@ -27,7 +27,7 @@ public final class MergePolicy {
   /** A smaller family is not worth a compaction for its deleted rows. */
   private static final long PURGED_BYTES_MIN = 16L << 20;
 
-  /** Deletions and garbage are removed when they are one part in so many. */
+  /** Deletions and garbage are removed when they are one part in this many. */
   private static final int WASTE_SHARE = 4;
 
   private MergePolicy() {}

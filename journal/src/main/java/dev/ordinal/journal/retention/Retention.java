@@ -73,7 +73,7 @@ public record Retention(long floor, RetentionPolicy policy, List<Hold> holds) {
     return Math.min(horizon, Math.min(floor, Math.max(pin, overdue)));
   }
 
-  /** Whether there is room for a hold of this name. */
+  /** Whether there is space for a hold of this name. */
   public boolean hasRoomFor(String name) {
     return holds.size() < HOLDS_MAX || holds.stream().anyMatch(hold -> hold.name().equals(name));
   }

@@ -144,7 +144,9 @@ public record SavePolicy(long checkpointBytes) {
     return !rules.lacksPages() && keyBytes >= checkpointBytes / 8;
   }
 
-  /** Whether to start a save in the background, after so many bytes of commands since the last. */
+  /**
+   * Whether to start a save in the background, after this many bytes of commands since the last.
+   */
   public static boolean isSaveDue(long commandBytes) {
     return commandBytes >= SAVE_COMMAND_BYTES;
   }

@@ -17,7 +17,7 @@ final class EscapedKey {
 
   private EscapedKey() {}
 
-  /** Encodes {@code key}, and leaves so many free bytes before and behind it. */
+  /** Encodes {@code key}, and leaves this many free bytes before and behind it. */
   static byte[] of(Key key, int before, int behind) {
     byte[] bytes = key.bytes();
     int zeros = 0;

@@ -47,7 +47,7 @@ final class FamilyFiles {
 
   private double copiedBlobs = NO_BLOBS;
 
-  /** The room for which the last purge waits; 0 if it was complete. */
+  /** The space for which the last purge waits; 0 if it was complete. */
   private long awaitedBytes;
 
   /** {@code freeBytes} measures the database's disk. */
@@ -178,7 +178,7 @@ final class FamilyFiles {
 
   /**
    * Frees the space of all deleted rows and overwritten values, however few they are. It stops
-   * where the disk has no room, see {@link #canResumePurge}.
+   * where the disk has no space, see {@link #canResumePurge}.
    */
   void purge() throws RocksDBException {
     long tableBytes = tables().stream().mapToLong(SstFileMetaData::size).sum();
@@ -204,12 +204,12 @@ final class FamilyFiles {
     }
   }
 
-  /** Whether the last purge lacked room that the disk has now. */
+  /** Whether the last purge lacked space that the disk has now. */
   boolean canResumePurge() {
     return awaitedBytes > 0 && hasRoomFor(awaitedBytes);
   }
 
-  /** Whether the disk lacks room for {@code bytes}. If so, the purge waits for them. */
+  /** Whether the disk lacks space for {@code bytes}. If so, the purge waits for them. */
   private boolean awaitsRoomFor(long bytes) {
     awaitedBytes = hasRoomFor(bytes) ? 0 : Math.max(1, bytes);
     return awaitedBytes > 0;

@@ -14,7 +14,7 @@ record Generation(long first, long removable) {
   private static final long ORDERS_MAX = 1 << 17;
   static final long BYTES_MAX = 64L << 20;
 
-  /** A generation spans at most one part in so many of the retention policy's limits. */
+  /** A generation spans at most one part in this many of the retention policy's limits. */
   private static final long SHARE = 8;
 
   Generation with(long moreRemovable) {

@@ -27,7 +27,7 @@ final class IndexPage {
   private static final int SLOTS = 112;
   private static final int SLOT_BYTES = Integer.BYTES;
 
-  /** The room for entries. */
+  /** The space for entries. */
   static final int ROOM_BYTES = BYTES - SLOTS * SLOT_BYTES;
 
   /** An entry counts as at least this size, so that a tenth of the slots stays free. */
@@ -56,7 +56,7 @@ final class IndexPage {
   /** A key with its row. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Entry(byte[] key, byte[] row) {
-    /** The room that it takes in a page. */
+    /** The space that it takes in a page. */
     int bytes() {
       return Math.max(ENTRY_BYTES_MIN, KEY_AT + key.length + row.length);
     }
@@ -159,7 +159,7 @@ final class IndexPage {
     setWord(slot, REMOVED);
   }
 
-  /** Adds a key that it lacks, if there is room. */
+  /** Adds a key that it lacks, if there is space. */
   boolean add(int hash, Entry entry) {
     if (entry.bytes() > top - SLOTS * SLOT_BYTES) {
       return false;

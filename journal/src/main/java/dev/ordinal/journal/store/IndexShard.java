@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * evicts its oldest entries instead.
  */
 final class IndexShard {
-  /** Memory is allocated for up to so many pages at a time. */
+  /** Memory is allocated for up to this many pages at a time. */
   private static final int SLAB_PAGES = 64;
 
   /** A rebuilt page is at most this full, so that it is not rebuilt again at once. */
@@ -37,7 +37,7 @@ final class IndexShard {
   private boolean isLoaded;
   private boolean isLossy;
 
-  /** {@code pagesMax} is at least 1. {@code memory} allocates so many bytes. */
+  /** {@code pagesMax} is at least 1. {@code memory} allocates this many bytes. */
   IndexShard(long pagesMax, IntFunction<ByteBuffer> memory) {
     this.memory = memory;
     this.pagesMax = pagesMax;

@@ -75,7 +75,7 @@ final class RecordSpan {
     hasCollided |= !fingerprints.add(fingerprint(order, keyHash));
   }
 
-  /** Ends the span with the record {@code order}, after rows of so many bytes. */
+  /** Ends the span with the record {@code order}, after rows of this many bytes. */
   void end(long order, long bytes) {
     last = order;
     recordBytes = bytes;

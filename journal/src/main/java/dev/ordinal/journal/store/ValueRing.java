@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * full, the oldest segment is evicted (FIFO).
  *
  * <pre>
- *   entry    BE32 length of the key, BE32 room for a value, BE32 length of the value,
+ *   entry    BE32 length of the key, BE32 space for a value, BE32 length of the value,
  *            BE64 order ID; key; value
  * </pre>
  */
@@ -113,7 +113,7 @@ final class ValueRing {
         .put(entry + KEY_AT + key.length(), value.bytes());
   }
 
-  /** Appends an entry for {@code key} with room for a value, and returns its position. */
+  /** Appends an entry for {@code key} with space for a value, and returns its position. */
   private long append(Key key, int room, int entryBytes) {
     if (newest < oldest || segment(newest << OFFSET_BITS).remaining() < entryBytes) {
       open(Math.max(entryBytes, segmentBytes));

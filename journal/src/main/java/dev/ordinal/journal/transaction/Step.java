@@ -25,7 +25,7 @@ public sealed interface Step permits Operation, Step.Update, Step.Branch {
    */
   record Update(Key key, @Nullable Value value, @Nullable Tenure tenure) implements Step {
     /**
-     * A put of only the parts that change. It needs the same rights, and as much room in leases.
+     * A put of only the parts that change. It needs the same rights, and as much space in leases.
      */
     public Operation.Put asPut() {
       return new Operation.Put(

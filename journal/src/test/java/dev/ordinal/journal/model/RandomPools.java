@@ -56,7 +56,7 @@ final class RandomPools {
     return usesLevel09 && random.nextInt(times) == 0;
   }
 
-  /** True once in so many {@code times}, and never before {@link #useLevel08}. */
+  /** True once in this many {@code times}, and never before {@link #useLevel08}. */
   private boolean picksLevel08(int times) {
     return usesLevel08 && random.nextInt(times) == 0;
   }

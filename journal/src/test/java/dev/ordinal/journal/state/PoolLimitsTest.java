@@ -54,13 +54,13 @@ final class PoolLimitsTest {
 
   private static final int ROW_ALLOCATIONS = 4;
 
-  /** So many rows with all their demands fill a lease. */
+  /** This many rows with all their demands fill a lease. */
   private static final int LEASE_ROWS = Limits.LEASE_ALLOCATIONS_MAX / ROW_ALLOCATIONS;
 
   /** An allocation of {@link #ONE} of this pool has 256 bytes. */
   private static final Key LONG_POOL = Key.of("p".repeat(253));
 
-  /** The allocations of so many rows on that pool fill a transaction. */
+  /** The allocations of this many rows on that pool fill a transaction. */
   private static final int FULL_ROWS = Limits.POOL_WRITE_BYTES_MAX / (256 * ROW_ALLOCATIONS);
 
   private final PoolStore store = new PoolStore();

@@ -12,7 +12,7 @@ import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
-/** Garbage leaves a disk that has little room. */
+/** Garbage leaves a disk that has little space. */
 class FamilyFilesTest {
   private static final long MIB = 1L << 20;
   private static final byte ROWS = 32;

@@ -196,7 +196,7 @@ class HolderIndexTest {
         Value.wrap(new byte[1]), List.of(new Allocation(pool, Amounts.of("cpu=1"))));
   }
 
-  /** A slot whose one record writes so many rows. They were last written at {@code prior}. */
+  /** A slot whose one record writes this many rows. They were last written at {@code prior}. */
   private Changes slotOf(int rows, IntFunction<KeyState> state, long prior) {
     Changes any = random.next(1);
     List<Effect> effects =

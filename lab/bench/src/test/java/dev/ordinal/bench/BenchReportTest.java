@@ -103,7 +103,11 @@ class BenchReportTest {
             new ReplicaStatus.Log(1, 1, 1, 0, 1 << 20),
             List.of(),
             new ReplicaStatus.Figures(
-                0, 0, 0, 0, figures.syncs, figures.bytes, 0, figures.cpuMicros, 1 << 20, 0), "0.10", new StoreSpace(StoreSpace.Level.OK, 0, 1, 0, 0, 1, ""), Optional.empty(), new CommitTimes(0, Duration.ZERO));
+                0, 0, 0, 0, figures.syncs, figures.bytes, 0, figures.cpuMicros, 1 << 20, 0),
+            "0.10",
+            new StoreSpace(StoreSpace.Level.OK, 0, 1, 0, 0, 1, ""),
+            Optional.empty(),
+            new CommitTimes(0, Duration.ZERO));
     return new Sample(nanoTime, clientCpuMicros, new ClientFigures(0, 0, 0, 0), List.of(replica));
   }
 

@@ -20,7 +20,7 @@ final class CommitLoad implements AutoCloseable {
     this.client = OrdinalClient.builder(store).mirrorDelay(Duration.ofMillis(250)).build();
   }
 
-  /** Runs for so long, and returns the commits a second. */
+  /** Runs for this long, and returns the commits a second. */
   double rate(Duration time) throws InterruptedException {
     long first = client.snapshot().order().value();
     long start = System.nanoTime();

@@ -54,7 +54,7 @@ record Ecs(ManagerClient calls) {
                 "placementConstraints", List.of(Map.of("type", "memberOf", "expression", where))));
   }
 
-  /** Waits until so many instances are registered, and all their agents are connected. */
+  /** Waits until this many instances are registered, and all their agents are connected. */
   void awaitInstances(int wanted) {
     awaitCount("registeredContainerInstancesCount", wanted);
     Map<String, Object> away = Map.of("filter", "agentConnected == false");

@@ -80,7 +80,7 @@ final class LargeCluster implements AutoCloseable {
     countAsRunning();
   }
 
-  /** Replaces tasks on their instances, as deployments do, until so many have stopped. */
+  /** Replaces tasks on their instances, as deployments do, until this many have stopped. */
   void age(int stopped) {
     assertThat(stopped).as("-Dordinal.stopped").isBetween(0, instances * TASKS_AN_INSTANCE);
     Catalog now = store.latest();

@@ -112,8 +112,9 @@ class ConditionalClientIT {
       assertThat(recordAfter(created).changes().getFirst().row().lease()).hasValue(lease.id());
       evaluate(Step.setTenure(key, Tenure.forever()));
       assertThat(client.snapshot().get(key).orElseThrow())
-.matches(row -> row.lease().isEmpty() && !row.hasTimeToLive());
-      assertThat(client.snapshot(Consistency.at(modified)).get(key).orElseThrow().lease()).hasValue(lease.id());
+          .matches(row -> row.lease().isEmpty() && !row.hasTimeToLive());
+      assertThat(client.snapshot(Consistency.at(modified)).get(key).orElseThrow().lease())
+          .hasValue(lease.id());
     }
     assertThat(client.snapshot().get(key).orElseThrow().value()).isEqualTo(TWO);
   }
@@ -179,7 +180,7 @@ class ConditionalClientIT {
 
   private JournalRecord recordAfter(OrderId order) throws InterruptedException {
     BlockingQueue<JournalRecord> records = new LinkedBlockingQueue<>();
-    
+
     try (Subscription _ = client.subscribe(order, List.of(), records::add)) {
       return records.take();
     }

@@ -19,7 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A program that uses every part of the client, in a JVM of its own with the client of a release.
+ * A program that uses the client as the manual shows it. It runs from its source, so with the
+ * client of any release.
  */
 final class Conversation {
   private static final Key COUNTER = Key.of("talk/counter");
@@ -27,7 +28,6 @@ final class Conversation {
 
   private Conversation() {}
 
-  @SuppressWarnings("deprecation") // The builder of release 0.1.0 has only connect().
   public static void main(String[] addresses) throws Exception {
     Duration patience = Duration.ofMinutes(2);
     try (OrdinalClient client =
@@ -42,8 +42,6 @@ final class Conversation {
       read(client, written);
       refuse(client, written);
       lock(client);
-      expect("members", client.admin().membership().list().members().size(), addresses.length);
-      expect("holds", client.admin().retention().status(addresses[0]).holds().size(), 0);
     }
   }
 

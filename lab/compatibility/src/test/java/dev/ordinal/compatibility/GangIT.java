@@ -67,7 +67,7 @@ class GangIT {
     }
   }
 
-  /** Each of the two workers has room for one task. Returns the server. */
+  /** Each of the two workers has capacity for one task. Returns the server. */
   private static Computer startCluster(Lan lan, boolean inDocker) throws Exception {
     Computer server = lan.add("s1");
     String join = MachinesIT.command(server.run(MachinesIT.INIT), "worker");

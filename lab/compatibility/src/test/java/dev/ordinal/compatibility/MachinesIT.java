@@ -3,7 +3,7 @@ package dev.ordinal.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.ordinal.client.tls.Pem;
+import dev.ordinal.client.internal.tls.Pem;
 import dev.ordinal.compatibility.Lan.Computer;
 import dev.ordinal.node.registry.JoinToken;
 import java.nio.file.Path;

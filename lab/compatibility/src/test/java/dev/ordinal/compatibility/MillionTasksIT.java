@@ -13,7 +13,7 @@ import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Subscription;
 import dev.ordinal.client.Value;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.DirectStore;

@@ -24,9 +24,7 @@ import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.local.ReplicaProcess;
 import dev.ordinal.testbed.Ordinal;
-import dev.ordinal.testbed.PlainJvm;
 import dev.ordinal.testbed.Program;
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,13 +62,17 @@ class MixedVersionsIT {
   private void talk(Launcher servers, String clientPath) throws Exception {
     LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(folder, 1);
     try (LocalCluster cluster = LocalCluster.start(servers, layout, false)) {
-      // The release's client comes first; of this build only the program itself is missing there.
-      String own =
-          Path.of(Conversation.class.getProtectionDomain().getCodeSource().getLocation().toURI())
-              .toString();
-      Launcher client =
-          PlainJvm.launcher(clientPath + File.pathSeparator + own, Conversation.class);
-      Program.run(0, new ProcessBuilder(client.command(cluster.addresses())));
+      String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+      String source = "src/test/java/" + Conversation.class.getName().replace('.', '/') + ".java";
+      Program.run(
+          0,
+          new ProcessBuilder(
+              java,
+              "-XX:TieredStopAtLevel=1",
+              "-cp",
+              clientPath,
+              source,
+              cluster.addresses().getFirst()));
     }
   }
 
@@ -150,7 +152,7 @@ class MixedVersionsIT {
       await()
           .atMost(PATIENCE)
           .ignoreExceptions()
-          .until(() -> client.health(address).orElseThrow().featureLevel(), level::equals);
+          .until(() -> client.admin().status(address).featureLevel(), level::equals);
     }
   }
 

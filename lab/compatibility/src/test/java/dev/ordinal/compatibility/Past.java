@@ -112,7 +112,10 @@ final class Past {
   }
 
   static void configure(OrdinalClient client) {
-    client.admin().retention().setPolicy(new RetentionPolicy(1_000_000, 1L << 30, Duration.ofDays(30)));
+    client
+        .admin()
+        .retention()
+        .setPolicy(new RetentionPolicy(1_000_000, 1L << 30, Duration.ofDays(30)));
     client.admin().retention().hold("backup", OrderId.of(1), Duration.ZERO);
     client.admin().retention().hold("export", OrderId.of(10), Duration.ofDays(7));
     List<AccessRule> role =

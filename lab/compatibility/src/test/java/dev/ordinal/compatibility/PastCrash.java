@@ -1,7 +1,6 @@
 package dev.ordinal.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.backup.BackupMain;
 import dev.ordinal.client.OrderId;
@@ -12,7 +11,6 @@ import dev.ordinal.testbed.PlainJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
@@ -35,7 +33,8 @@ final class PastCrash {
 
   static String digest(OrdinalClient client, long order) {
     String address = client.addresses().getFirst();
-    return HexFormat.of().formatHex(client.admin().status(address, OrderId.of(order)).digest().toBytes());
+    return HexFormat.of()
+        .formatHex(client.admin().status(address, OrderId.of(order)).digest().toBytes());
   }
 
   /** {@code arguments[0]} is the folder of a release that has its programs. */
@@ -54,13 +53,7 @@ final class PastCrash {
   private static List<String> crash(Release release, Path folder) throws Exception {
     try (LocalCluster store = open(release.launcher(), folder);
         OrdinalClient client = Store.connect(store.addresses())) {
-      await()
-          .atMost(Duration.ofMinutes(1))
-          .until(() ->
-              client
-                  .health(store.addresses().getFirst())
-                  .filter(health -> health.featureLevel().equals("0.1"))
-                  .isEmpty());
+
       List<Path> flushed = tables(folder);
       Past.writeLeasedRows(client);
       Past.writeRows(client);

@@ -74,7 +74,7 @@ final class PastNodes {
     server.run("mkdir -p %s /run/volume; mount --bind %1$s /run/volume".formatted(VOLUME));
   }
 
-  /** Waits until the worker runs so many tasks of the service. */
+  /** Waits until the worker runs this many tasks of the service. */
   static void awaitTasks(int count, Computer worker) {
     await()
         .atMost(Duration.ofMinutes(3))

@@ -83,7 +83,7 @@ final class RecordedStore {
           .ignoreExceptions()
           .until(() ->
               cluster.addresses().stream()
-                  .map(address -> client.health(address).orElseThrow().featureLevel())
+                  .map(address -> client.admin().status(address).featureLevel())
                   .allMatch(FeatureLevel.NEWEST.version()::equals));
       commit(client);
       List<String> found = new ArrayList<>();

@@ -10,8 +10,6 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URISyntaxException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -97,15 +95,6 @@ record Release(String name, Path folder) {
         .filter(jar -> !Path.of(jar).getFileName().toString().startsWith("ordinal-"))
         .forEach(path::add);
     return String.join(File.pathSeparator, path);
-  }
-
-  /** Loads the classes of {@link #classPath}. The caller closes it. */
-  URLClassLoader classLoader() throws IOException {
-    List<URL> path = new ArrayList<>();
-    for (String entry : classPath().split(File.pathSeparator, -1)) {
-      path.add(Path.of(entry).toUri().toURL());
-    }
-    return new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
   }
 
   /** Starts replicas of this release. */

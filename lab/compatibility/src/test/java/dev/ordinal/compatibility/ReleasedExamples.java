@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -19,19 +18,32 @@ import java.util.stream.Stream;
  * that are still the same, so only the changed ones run again.
  */
 final class ReleasedExamples {
-  /** The pages and files that no longer work, each with words of its entry in the changelog. */
-  static final Map<String, String> BROKEN = Map.of();
+
+  /** What the changelog tells users to replace, by the page whose examples need it. */
+  static final List<UpgradeStep> STEPS =
+      List.of(
+          new UpgradeStep("docs/concepts/pools.md", "PoolDiagnosis", "PoolRefusal"),
+          new UpgradeStep("docs/concepts/pools.md", "poolDiagnosis", "poolRefusal"),
+          new UpgradeStep("docs/concepts/pools.md", ".refusal()", ""));
+
+  record UpgradeStep(String page, String before, String after) {}
 
   private static final Set<String> LANGUAGES = Set.of("java", "python", "go");
   private static final String PROGRAM_FILE = "(examples|client/go)/.*\\.(java|py|go|mjs)";
 
   private ReleasedExamples() {}
 
-  /** The release's pages, without the broken ones. */
+  /** The release's pages, after the {@link #STEPS}. */
   static List<Page> pages() throws IOException {
-    return Release.last().manual().stream()
-        .filter(page -> !BROKEN.containsKey(page.toString()))
-        .toList();
+    return Release.last().manual().stream().map(ReleasedExamples::upgraded).toList();
+  }
+
+  private static Page upgraded(Page page) {
+    String text = page.text();
+    for (UpgradeStep step : STEPS) {
+      text = step.page().equals(page.toString()) ? text.replace(step.before(), step.after()) : text;
+    }
+    return new Page(page.path(), text);
   }
 
   /** The blocks of {@code page} in a programming language that today's manual does not show. */
@@ -43,7 +55,7 @@ final class ReleasedExamples {
         .toList();
   }
 
-  /** The source files that differ from today's, without the broken ones. */
+  /** The source files that differ from today's. */
   static List<String> changedFiles() throws IOException {
     List<String> changed = new ArrayList<>();
     try (FileSystem zip = open()) {
@@ -51,7 +63,6 @@ final class ReleasedExamples {
         String name = file.toString();
         Path present = Page.PROJECT.resolve(name);
         if (name.matches(PROGRAM_FILE)
-            && !BROKEN.containsKey(name)
             && (!Files.exists(present) || Files.mismatch(file, present) >= 0)) {
           changed.add(name);
         }

@@ -44,12 +44,12 @@ class ReleasedExamplesIT {
   }
 
   @Test
-  void theChangelogExplainsEachExampleThatNoLongerWorks() throws IOException {
+  void theChangelogHasEachStepThatAnExampleNeeds() throws IOException {
     String changelog = Files.readString(Page.PROJECT.resolve("CHANGELOG.md"));
-    ReleasedExamples.BROKEN.forEach((name, entry) -> {
-      assertThat(folder.resolve(name)).exists();
-      assertThat(changelog).as(name).containsIgnoringWhitespaces(entry);
-    });
+    for (ReleasedExamples.UpgradeStep step : ReleasedExamples.STEPS) {
+      assertThat(folder.resolve(step.page())).content().contains(step.before());
+      assertThat(changelog).as(step.page()).contains(step.before());
+    }
   }
 
   @ParameterizedTest(allowZeroInvocations = true)

@@ -133,7 +133,7 @@ class RestoredManagerIT {
     assertThat(agent.awaitReady(Duration.ofMinutes(1))).isTrue();
   }
 
-  /** Starts a task that sleeps for so many seconds. */
+  /** Starts a task that sleeps for this many seconds. */
   private String run(String seconds) throws InterruptedException {
     Map<String, Object> container =
         Map.of("name", "c", "image", "none", "memory", 16, "command", List.of("sleep", seconds));

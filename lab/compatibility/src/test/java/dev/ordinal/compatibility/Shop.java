@@ -45,7 +45,7 @@ final class Shop {
     this(lan, folder, Archive.home(), 1);
   }
 
-  /** The same with the programs of an installation, and with so many servers. */
+  /** The same with the programs of an installation, and with this many servers. */
   Shop(Lan lan, Path folder, Path installation, int serverCount) throws Exception {
     LabScript.requireFolder("TOFU_PLUGINS", "ORDINAL_TERRAFORM");
 

@@ -41,7 +41,7 @@ record OmegaPoint(
   private static final double SERVICES_PER_SECOND = 0.05;
   private static final double HOUR_SECONDS = 3_600;
 
-  /** Nobody holds room. */
+  /** Nobody holds capacity. */
   OmegaPoint(ConflictPoint.Way way, int batchSchedulers, int batchRate, double serviceSeconds) {
     this(way, batchSchedulers, batchRate, serviceSeconds, Behaviour.NEVER);
   }

@@ -235,7 +235,7 @@ class LogsIT {
                    [{'type': 'memberOf', 'expression': 'attribute:go exists'}]}
                 """);
     LogReader reader = cluster.open(of(task).following());
-    assertThat(next(reader)).contains("waits for room");
+    assertThat(next(reader)).contains("waits for capacity");
     String instance =
         cluster
             .ecs()

@@ -281,8 +281,7 @@ final class BackupRun implements AutoCloseable {
       try (BackupSnapshot past =
           BackupSnapshot.open(open(), new MomentArgument.AtOrder(order), _ -> {})) {
         past.scan(
-            Key.of(RewindableStore.PREFIX),
-            row -> rows.put(row.key().text(), row.value().text()));
+            Key.of(RewindableStore.PREFIX), row -> rows.put(row.key().text(), row.value().text()));
       }
       assertThat(rows).as("order ID %d", order).isEqualTo(store.at(order).rows());
     }

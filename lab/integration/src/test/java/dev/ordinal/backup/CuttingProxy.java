@@ -21,7 +21,7 @@ final class CuttingProxy implements AutoCloseable {
     return listener.getLocalPort();
   }
 
-  /** The next so many large transfers fail. */
+  /** The next this many large transfers fail. */
   void cut(int times) {
     cutsLeft.set(times);
   }

@@ -83,7 +83,11 @@ class FollowingIT {
         assertThat(second.said()).doesNotContain("saved");
       }
 
-      var _ = client.admin().retention().release(client.admin().retention().status().holds().getFirst().name());
+      var _ =
+          client
+              .admin()
+              .retention()
+              .release(client.admin().retention().status().holds().getFirst().name());
       put(client);
       var _ = client.admin().retention().moveFloor(OrderId.of(put(client)));
       try (Following third = follow(store, Following.USUAL)) {
@@ -243,7 +247,9 @@ class FollowingIT {
             .until(() -> put(client) > 0 && older.said().contains("another process now follows"));
         long last = put(client);
         newer.awaitOrder(last);
-        await().until(() -> client.admin().retention().status().holds().getFirst().order().value() == last);
+        await()
+            .until(() ->
+                client.admin().retention().status().holds().getFirst().order().value() == last);
       }
       assertThat(verifiedListing().get("restorable")).hasSize(1);
     }

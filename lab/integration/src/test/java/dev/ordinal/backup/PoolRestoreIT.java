@@ -72,7 +72,8 @@ class PoolRestoreIT {
       assertThat(rows.get(TASK).orElseThrow().demands())
           .containsExactly(Demand.of(gpus, spare), Demand.exclusive(port));
       assertThat(rows.get(port).orElseThrow().pool().isName()).isTrue();
-      assertThat(rows.get(large).orElseThrow()).matches(row -> row.lease().isPresent() || row.hasTimeToLive());
+      assertThat(rows.get(large).orElseThrow())
+          .matches(row -> row.lease().isPresent() || row.hasTimeToLive());
       client.commit(Transaction.blind().delete(TASK).delete(large).build()).orThrow();
       assertThat(client.snapshot().get(port)).isEmpty();
       assertThat(client.snapshot().get(NODE).orElseThrow().pool())

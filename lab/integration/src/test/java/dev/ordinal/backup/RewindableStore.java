@@ -102,7 +102,12 @@ final class RewindableStore implements AutoCloseable {
   }
 
   void dropHoldsAndPast() {
-    client.admin().retention().status().holds().forEach(hold -> client.admin().retention().release(hold.name()));
+    client
+        .admin()
+        .retention()
+        .status()
+        .holds()
+        .forEach(hold -> client.admin().retention().release(hold.name()));
     var _ = client.admin().retention().moveFloor(OrderId.of(order()));
   }
 

@@ -40,7 +40,7 @@ class BalancerIT {
   private static final ServiceScheduler.Pace PACE =
       new ServiceScheduler.Pace(Duration.ZERO, DRAINING);
 
-  /** So many answers in a row tell who there is. */
+  /** This many answers in a row tell who there is. */
   private static final int ROUND = 12;
 
   @TempDir private Path folder;

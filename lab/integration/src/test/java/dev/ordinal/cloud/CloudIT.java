@@ -93,7 +93,13 @@ class CloudIT {
 
   private static List<String> committers(ClusterStore clusters) {
     List<String> names = new ArrayList<>();
-    clusters.client().admin().read(new JournalRange(OrderId.NONE, OrderId.of(clusters.current().order()), List.of()), Duration.ofMinutes(1), record ->
+    clusters
+        .client()
+        .admin()
+        .read(
+            new JournalRange(OrderId.NONE, OrderId.of(clusters.current().order()), List.of()),
+            Duration.ofMinutes(1),
+            record ->
                 Optional.ofNullable(record.labels().get(ClusterStore.SCHEDULER_LABEL))
                     .ifPresent(names::add));
     return names;

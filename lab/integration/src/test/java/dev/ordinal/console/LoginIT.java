@@ -13,7 +13,7 @@ import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.client.admin.AccessRule;
 import dev.ordinal.client.admin.AccessRule.Right;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.console.page.PageTable;
 import dev.ordinal.console.source.Sources;
@@ -220,7 +220,11 @@ class LoginIT {
     boss.commit(rows.build()).orThrow();
     grant("team", "team/", Right.READ);
     grant("team", "team/6", Right.READ);
-    boss.admin().access().change(List.of(new AccessRule.Grant("team", AccessRule.Right.ALLOCATE, Key.of("node/"))), List.of());
+    boss.admin()
+        .access()
+        .change(
+            List.of(new AccessRule.Grant("team", AccessRule.Right.ALLOCATE, Key.of("node/"))),
+            List.of());
 
     try (Visitor team = loggedIn("team")) {
       assertThat(team.view("pools").toString()).contains("node/a").doesNotContain("quota");

@@ -334,7 +334,8 @@ class EngineIT {
     scheduler.pipeline.flush();
     assertThatThrownBy(() ->
             scheduler.pipeline.answered(
-                scheduler.unsent.remove(), new Outcome.Unknown(Optional.of(new TransactionId(1, 1)), "lost")))
+                scheduler.unsent.remove(),
+                new Outcome.Unknown(Optional.of(new TransactionId(1, 1)), "lost")))
         .hasMessageContaining("did not answer");
   }
 

@@ -50,7 +50,13 @@ public class RecordDecoderBenchmark extends Microbenchmark {
     OrderId order = OrderId.of(record.getOrder());
     for (Effect effect : record.getEffectsList()) {
       Key key = Internals.key(effect.getKey());
-      RowDetails details = RowDetails.of(effect.getCreatedAt(), effect.getWrites(), effect.getLease(), effect.getIsPool(), effect.getAllocationsList());
+      RowDetails details =
+          RowDetails.of(
+              effect.getCreatedAt(),
+              effect.getWrites(),
+              effect.getLease(),
+              effect.getIsPool(),
+              effect.getAllocationsList());
       Row row = Internals.row(key, Internals.value(effect.getValue()), order, details);
       changes.add(new Change(key, row, OrderId.of(effect.getPriorOrder())));
     }

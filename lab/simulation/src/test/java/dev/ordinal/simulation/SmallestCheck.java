@@ -5,7 +5,7 @@ import java.io.StringWriter;
 import java.util.function.LongFunction;
 
 /**
- * The smallest violation that a sweep of so many seeds comes to: its command on the first line,
+ * The smallest violation that a sweep of this many seeds comes to: its command on the first line,
  * then what that prints. Made by name, in the class loader of a mutant.
  */
 public final class SmallestCheck implements LongFunction<String> {

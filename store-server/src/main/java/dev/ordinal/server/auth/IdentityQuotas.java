@@ -167,7 +167,7 @@ public final class IdentityQuotas {
     }
   }
 
-  /** How often a share had no room for {@code kind}, over all identities. */
+  /** How often a share had no capacity for {@code kind}, over all identities. */
   public synchronized long refusedCount(Kind kind) {
     return refused.get(kind);
   }

@@ -1,6 +1,6 @@
 package dev.ordinal.server.auth;
 
-import dev.ordinal.client.tls.CertificateRefused;
+import dev.ordinal.client.internal.tls.CertificateRefused;
 import dev.ordinal.journal.transaction.Ownership;
 import dev.ordinal.server.access.IdentityRights;
 import org.jspecify.annotations.Nullable;

@@ -199,7 +199,7 @@ public final class TokenVerifier {
           "its 'nbf' is %s, and %s; clocks may differ by %d s at most"
               .formatted(from, clock, CLOCK_SKEW.toSeconds()));
     }
-    // The latest expiry that a token can state has no room for the skew in milliseconds.
+    // The latest expiry that a token can state has no space for the skew in milliseconds.
     return Comparators.min(expiry.plus(CLOCK_SKEW), Instant.ofEpochMilli(Long.MAX_VALUE));
   }
 }

@@ -31,7 +31,7 @@ public record RestorePlan(
     long order,
     long archiveEnd,
     long margin) {
-  /** Leaves room for the margin and for commits. */
+  /** Leaves space for the margin and for commits. */
   private static final long END_MAX = 1L << 62;
 
   public RestorePlan {

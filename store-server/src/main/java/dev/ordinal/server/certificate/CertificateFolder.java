@@ -1,6 +1,6 @@
 package dev.ordinal.server.certificate;
 
-import dev.ordinal.client.tls.Pem;
+import dev.ordinal.client.internal.tls.Pem;
 import dev.ordinal.server.files.Folders;
 import java.io.IOException;
 import java.io.StringWriter;

@@ -17,7 +17,7 @@ final class Stopwatch {
   /** A late poll counts at most this many periods beyond the planned sleep. */
   private static final int LATE_PERIODS_MAX = 2;
 
-  /** A deadline is near if it comes within so many idle times. */
+  /** A deadline is near if it comes within this many idle times. */
   private static final int NEAR_IDLE_TIMES = 3;
 
   /** A tick processes all renewals since the last one. This limit keeps that work small. */

@@ -1,6 +1,6 @@
 package dev.ordinal.server.config;
 
-import dev.ordinal.terminal.TextFile;
+import dev.ordinal.common.TextFile;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.NoSuchFileException;

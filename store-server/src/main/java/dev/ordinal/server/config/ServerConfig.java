@@ -1,6 +1,6 @@
 package dev.ordinal.server.config;
 
-import dev.ordinal.client.tls.Encryption;
+import dev.ordinal.client.internal.tls.Encryption;
 import dev.ordinal.consensus.core.Quota;
 import dev.ordinal.consensus.core.Settings;
 import dev.ordinal.consensus.core.Timing;

@@ -63,7 +63,7 @@ public final class DiskMonitor {
     return gate;
   }
 
-  /** Whether all disks have room. Otherwise {@link #poll} must be called five times a second. */
+  /** Whether all disks have space. Otherwise {@link #poll} must be called five times a second. */
   public boolean isCalm() {
     return announced == DiskSpace.Level.OK && !wasShort && !reports.isFullElsewhere();
   }

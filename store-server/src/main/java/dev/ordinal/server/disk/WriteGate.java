@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Enforces the disk quota: admits transactions to the log while the members' disks have room. A
+ * Enforces the disk quota: admits transactions to the log while the members' disks have space. A
  * rejected transaction never enters the log, so this does not affect determinism. Safe for use by
  * several threads.
  */
@@ -46,7 +46,7 @@ public final class WriteGate {
    */
   private record Mark(long admittedBytes, long recordBytes) {}
 
-  /** The room that was free at the mark {@code since}. */
+  /** The space that was free at the mark {@code since}. */
   private record Allowance(StoreDisks disks, long quotaSetting, DiskSpace space, Mark since) {
     static Allowance of(StoreDisks disks, long setting, DiskSpace.Level before, Mark since) {
       return new Allowance(disks, setting, disks.space(setting, before), since);
@@ -56,7 +56,7 @@ public final class WriteGate {
   /** The decision about a transaction. */
   public enum Entry {
     ADMITTED,
-    /** The disks may have no room until a flush or a compaction is over; it can be sent again. */
+    /** The disks may have no space until a flush or a compaction is over; it can be sent again. */
     DELAYED,
     STORE_FULL
   }

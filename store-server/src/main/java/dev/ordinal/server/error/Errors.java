@@ -4,7 +4,7 @@ import com.google.protobuf.Duration;
 import com.google.protobuf.Message;
 import com.google.rpc.Code;
 import com.google.rpc.RetryInfo;
-import dev.ordinal.client.tls.CertificateRefused;
+import dev.ordinal.client.internal.tls.CertificateRefused;
 import dev.ordinal.consensus.core.RequestAnswer;
 import dev.ordinal.journal.codec.OutcomeCodec;
 import dev.ordinal.journal.outcome.GroupOutcome;
@@ -282,7 +282,7 @@ public final class Errors {
     return error(ErrorReason.SHARE_EXHAUSTED, message, details);
   }
 
-  /** The share has no room until the requests of {@code identity} have been answered. */
+  /** The share has no capacity until the requests of {@code identity} have been answered. */
   public static RequestFailure shareBusy(String identity, String share) {
     return again(
         ErrorReason.OVERLOADED,
@@ -320,7 +320,7 @@ public final class Errors {
     return error(reason, message, detail, retryInfo());
   }
 
-  /** Backpressure: the disks have no room until a flush or a compaction ends. */
+  /** Backpressure: the disks have no space until a flush or a compaction ends. */
   public static RequestFailure nearQuota() {
     return again(
         ErrorReason.OVERLOADED,

@@ -1,6 +1,6 @@
 package dev.ordinal.server.etcd;
 
-import dev.ordinal.client.tls.Encryption;
+import dev.ordinal.client.internal.tls.Encryption;
 import dev.ordinal.common.ListenFailure;
 import dev.ordinal.proto.etcd.KVGrpc;
 import dev.ordinal.server.etcd.call.EtcdBackend;

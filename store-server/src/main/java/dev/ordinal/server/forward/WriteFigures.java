@@ -50,7 +50,7 @@ public final class WriteFigures {
     Objects.requireNonNull(events.get(event)).increment();
   }
 
-  /** Counts a pending write of {@code bytes}. Returns false if there is no room for it. */
+  /** Counts a pending write of {@code bytes}. Returns false if there is no space for it. */
   boolean reserve(int bytes) {
     int count = pending.incrementAndGet();
     long size = pendingBytes.addAndGet(bytes);

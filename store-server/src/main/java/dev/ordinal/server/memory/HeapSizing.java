@@ -9,16 +9,16 @@ import java.util.OptionalLong;
  * while. For one thread.
  */
 final class HeapSizing {
-  /** The heap holds the allocations of so many seconds, so that most objects die young. */
+  /** The heap holds the allocations of this many seconds, so that most objects die young. */
   private static final int ALLOCATION_SECONDS = 3;
 
-  /** Under any load, the heap gets at most so many times its live data, and some spare space. */
+  /** Under any load, the heap gets at most this many times its live data, and some spare space. */
   private static final int LIVE_FACTOR = 2;
 
   /** That spare space is this fraction of the planned size, and at least twice the least size. */
   private static final int SPARE_SHARE = 5;
 
-  /** A collection frees only some garbage, so the least result of so many seconds counts. */
+  /** A collection frees only some garbage, so the least result of this many seconds counts. */
   private static final int LIVE_SECONDS = 6;
 
   /** A smaller difference is not worth a collection. */
@@ -37,7 +37,7 @@ final class HeapSizing {
   /** A second is quiet if it allocates less than this share of the least heap. */
   private static final double QUIET_SHARE = 0.01;
 
-  /** After so many quiet seconds, a small heap keeps little more than its data. */
+  /** After this many quiet seconds, a small heap keeps little more than its data. */
   private static final int REST_SECONDS = 60;
 
   private final long leastBytes;

@@ -21,7 +21,7 @@ public record MemoryLimits(
   public static final MemoryLimits PEERS =
       new MemoryLimits(8 * MIB, 64 * MIB, Long.MAX_VALUE, FileLimit.OF_PROCESS.peers());
 
-  /** Connections and calls stay below this, so that they leave room for the largest request. */
+  /** Connections and calls stay below this, so that they leave capacity for the largest request. */
   long standingBytesMax() {
     return heapBytesMax / 8 * 5;
   }

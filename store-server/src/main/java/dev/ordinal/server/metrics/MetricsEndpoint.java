@@ -1,7 +1,7 @@
 package dev.ordinal.server.metrics;
 
-import dev.ordinal.client.tls.Encryption;
-import dev.ordinal.client.tls.HttpTls;
+import dev.ordinal.client.internal.tls.Encryption;
+import dev.ordinal.client.internal.tls.HttpTls;
 import dev.ordinal.common.ListenFailure;
 import dev.ordinal.http.HttpLimits;
 import dev.ordinal.http.HttpListener;

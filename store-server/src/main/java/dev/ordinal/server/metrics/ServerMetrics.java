@@ -1,7 +1,7 @@
 package dev.ordinal.server.metrics;
 
-import dev.ordinal.client.tls.Encryption;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.Encryption;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.consensus.core.Observation;
 import dev.ordinal.consensus.log.LogStore;
 import dev.ordinal.server.etcd.EtcdPort;
@@ -134,7 +134,7 @@ public final class ServerMetrics implements AutoCloseable {
         .register(registry);
   }
 
-  /** Publishes how often the shares of identities had no room; {@code counts} is by kind. */
+  /** Publishes how often the shares of identities had no capacity; {@code counts} is by kind. */
   public void shareRefusals(Map<String, LongSupplier> counts) {
     counts.forEach((kind, count) ->
         FunctionCounter.builder("ordinal.share.refusals", this, _ -> (double) count.getAsLong())

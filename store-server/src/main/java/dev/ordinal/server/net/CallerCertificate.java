@@ -2,8 +2,8 @@ package dev.ordinal.server.net;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.ordinal.client.tls.CertificateRefused;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.CertificateRefused;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.common.Printable;
 import io.grpc.Attributes;
 import io.grpc.Grpc;

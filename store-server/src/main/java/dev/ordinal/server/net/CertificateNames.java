@@ -1,7 +1,7 @@
 package dev.ordinal.server.net;
 
 import com.google.common.hash.Hashing;
-import dev.ordinal.client.tls.CertificateIdentity;
+import dev.ordinal.client.internal.tls.CertificateIdentity;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.ordinal.server.net;
 
-import dev.ordinal.client.tls.Encryption;
-import dev.ordinal.client.tls.NettyTls;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.Encryption;
+import dev.ordinal.client.internal.tls.NettyTls;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.common.ListenFailure;
 import dev.ordinal.common.TimerEventLoop;
 import io.grpc.Attributes;

@@ -1,7 +1,7 @@
 package dev.ordinal.server.net;
 
-import dev.ordinal.client.tls.Encryption;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.Encryption;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.common.ListenFailure;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;

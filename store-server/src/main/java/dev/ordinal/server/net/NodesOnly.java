@@ -1,7 +1,7 @@
 package dev.ordinal.server.net;
 
-import dev.ordinal.client.tls.CertificateRefused;
-import dev.ordinal.client.tls.Usage;
+import dev.ordinal.client.internal.tls.CertificateRefused;
+import dev.ordinal.client.internal.tls.Usage;
 import dev.ordinal.common.Printable;
 import io.grpc.Context;
 import io.grpc.Contexts;

@@ -1,9 +1,9 @@
 package dev.ordinal.server.net;
 
-import dev.ordinal.client.tls.Encryption;
-import dev.ordinal.client.tls.FirstByte;
-import dev.ordinal.client.tls.NettyTls;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.Encryption;
+import dev.ordinal.client.internal.tls.FirstByte;
+import dev.ordinal.client.internal.tls.NettyTls;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;

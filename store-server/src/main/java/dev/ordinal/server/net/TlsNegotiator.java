@@ -1,8 +1,8 @@
 package dev.ordinal.server.net;
 
-import dev.ordinal.client.tls.FirstByte;
-import dev.ordinal.client.tls.NettyTls;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.FirstByte;
+import dev.ordinal.client.internal.tls.NettyTls;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.InternalProtocolNegotiator.ProtocolNegotiator;
 import io.grpc.netty.InternalProtocolNegotiators;

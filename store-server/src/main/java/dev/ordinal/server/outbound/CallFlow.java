@@ -102,7 +102,7 @@ public final class CallFlow {
     }
   }
 
-  /** Sends a message, or keeps it until the connection has room. */
+  /** Sends a message, or keeps it until the connection has capacity. */
   synchronized void send(long messageBytes, Runnable send) {
     if (ended) {
       return;

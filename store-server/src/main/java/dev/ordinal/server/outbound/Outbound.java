@@ -142,7 +142,7 @@ public final class Outbound implements AutoCloseable {
     return port.ledger();
   }
 
-  /** The scheduler for replies that are built only when there is room. */
+  /** The scheduler for replies that are built only when there is capacity. */
   public ReplyScheduler scheduler() {
     return scheduler;
   }

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delays building replies until there is room to send them. It serves the most urgent traffic class
- * first, connections round-robin within a class, and each connection in FIFO order.
+ * Delays building replies until there is capacity to send them. It serves the most urgent traffic
+ * class first, connections round-robin within a class, and each connection in FIFO order.
  */
 public final class ReplyScheduler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReplyScheduler.class);
@@ -58,7 +58,7 @@ public final class ReplyScheduler implements AutoCloseable {
         .sum();
   }
 
-  /** The loop of a worker thread: runs tasks as room allows, until this is closed. */
+  /** The loop of a worker thread: runs tasks as capacity allows, until this is closed. */
   public void work() {
     try {
       for (Runnable next = take(); next != null; next = take()) {
@@ -88,7 +88,7 @@ public final class ReplyScheduler implements AutoCloseable {
     return closed ? null : next;
   }
 
-  /** The next task that has room; null if there is none. */
+  /** The next task that has capacity; null if there is none. */
   synchronized @Nullable Runnable poll() {
     for (TrafficClass traffic : TrafficClass.MOST_URGENT_FIRST) {
       Runnable next = next(traffic);

@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * Priority classes of replies, with their limits in MiB. A reply is built only while the bytes in
  * flight to all clients are below its class's limit, and those of its connection below a quarter of
- * it. So a higher class always finds room, and no connection takes it all. With the small profile,
- * replies, requests and peers share 48 MiB.
+ * it. So a higher class always finds capacity, and no connection takes it all. With the small
+ * profile, replies, requests and peers share 48 MiB.
  */
 public enum TrafficClass {
   /** The first page of a subscription's initial state. It can wait until other loads finish. */

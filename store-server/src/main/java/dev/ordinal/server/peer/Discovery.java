@@ -2,7 +2,7 @@ package dev.ordinal.server.peer;
 
 import com.google.common.collect.Iterables;
 import com.google.common.util.concurrent.Uninterruptibles;
-import dev.ordinal.client.tls.TlsFailure;
+import dev.ordinal.client.internal.tls.TlsFailure;
 import dev.ordinal.proto.peer.v1.Hello;
 import dev.ordinal.proto.peer.v1.PeerFrame;
 import dev.ordinal.proto.peer.v1.PeerGrpc;

@@ -1,6 +1,6 @@
 package dev.ordinal.server.peer;
 
-import dev.ordinal.client.tls.TlsFailure;
+import dev.ordinal.client.internal.tls.TlsFailure;
 import dev.ordinal.common.Backoff;
 import dev.ordinal.common.Printable;
 import dev.ordinal.proto.peer.v1.Hello;

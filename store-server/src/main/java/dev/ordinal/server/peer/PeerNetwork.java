@@ -2,7 +2,7 @@ package dev.ordinal.server.peer;
 
 import com.google.common.util.concurrent.RateLimiter;
 import com.google.protobuf.UnsafeByteOperations;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.common.Printable;
 import dev.ordinal.consensus.core.Message;
 import dev.ordinal.consensus.driver.PeerTransport;

@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * time, so a pause of this process is not held against its peers.
  */
 final class Silence {
-  /** So many checks in a row, a second apart. */
+  /** This many checks in a row, a second apart. */
   static final int CHECKS_MAX = 3;
 
   /** The checks since each peer was last heard; none for a peer that is already known as silent. */

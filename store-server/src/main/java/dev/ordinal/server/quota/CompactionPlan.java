@@ -39,7 +39,7 @@ public final class CompactionPlan {
   /** The next action of the replica. */
   public enum Step {
     NOTHING,
-    /** A flush deletes the files of old versions, and resumes work that had no room. */
+    /** A flush deletes the files of old versions, and resumes work that had no space. */
     FLUSH,
     COMPACT
   }

@@ -40,7 +40,7 @@ public record DiskSpace(Level level, long usedBytes, long quotaBytes, int limiti
    * The bytes of commands that the disks can take for certain; negative if they can take none.
    *
    * @param forPoolChanges less than for deletes, so that busy schedulers cannot use that up
-   * @param isCompacting whether a member's compaction takes the room for deletes at present
+   * @param isCompacting whether a member's compaction takes the space for deletes at present
    */
   public record Room(long forWrites, long forPoolChanges, long forDeletes, boolean isCompacting) {}
 

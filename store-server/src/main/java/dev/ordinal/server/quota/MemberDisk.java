@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param log the files of the consensus log
  * @param live the present keys and values, uncompressed
  * @param unflushed commands that are applied, but not yet in the files of the state
- * @param compacting whether it rewrites its live data, which takes the room that deletes need
+ * @param compacting whether it rewrites its live data, which takes the space that deletes need
  */
 public record MemberDisk(
     long size, long free, long state, long log, long live, long unflushed, boolean compacting) {
@@ -25,7 +25,7 @@ public record MemberDisk(
   }
 
   /**
-   * The largest state that writes may produce. It leaves room for a second copy of the live data,
+   * The largest state that writes may produce. It leaves space for a second copy of the live data,
    * because a delete first copies its values into the MVCC history.
    */
   long writeLimit() {

@@ -14,7 +14,7 @@ import java.util.function.ToLongFunction;
  *
  * <p>The smallest disk limits the store, so that its own data never ends a replica. A disk that
  * another program fills meanwhile is that member's fault, and limits the store only if no majority
- * has more room.
+ * has more space.
  *
  * @param reporting by node, the members that have reported lately; never empty
  * @param silent by node, the last reports of the other members. Their disks must hold the state
@@ -25,7 +25,7 @@ public record StoreDisks(
     Map<Integer, MemberDisk> reporting, Map<Integer, MemberDisk> silent, Set<Integer> voters) {
   /**
    * Space amplification: one byte of a command takes up to this many on disk. It is in the log, in
-   * the journal and in the newest version, and needs room for one copy.
+   * the journal and in the newest version, and needs space for one copy.
    */
   private static final long GROWTH = 4;
 

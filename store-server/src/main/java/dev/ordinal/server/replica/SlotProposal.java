@@ -22,7 +22,7 @@ public final class SlotProposal {
   /** The same for a demand with its amounts. */
   private static final long DEMAND_BYTES = 256;
 
-  /** Another command can grow by so many times its size. */
+  /** Another command can grow by this many times its size. */
   private static final long GROWTH = 9;
 
   private final List<Payload> encoded = new ArrayList<>();

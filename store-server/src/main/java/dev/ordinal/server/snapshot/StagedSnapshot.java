@@ -100,7 +100,7 @@ final class StagedSnapshot {
 
   /**
    * Throws if the rest of {@code wanted} would fill the disk, which would end the replica at every
-   * start. Tables that {@code state} seems to have take no room.
+   * start. Tables that {@code state} seems to have take no space.
    */
   void requireRoom(SnapshotManifest wanted, Path state) throws IOException {
     long needed = FREE_BYTES_MIN;

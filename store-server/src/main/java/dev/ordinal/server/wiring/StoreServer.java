@@ -1,6 +1,6 @@
 package dev.ordinal.server.wiring;
 
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.consensus.core.Observation;
 import dev.ordinal.consensus.core.ReplicaView;
 import dev.ordinal.consensus.core.Settings;
@@ -221,7 +221,7 @@ public final class StoreServer implements AutoCloseable {
         folder.journal().head().order(), view.leader(), view.configuration(), view.guests().size());
   }
 
-  /** A snapshot takes its room only for a while, and must not make the store look full. */
+  /** A snapshot takes its capacity only for a while, and must not make the store look full. */
   private void reportDisk(DiskReport report) {
     if (!snapshots.isFetching()) {
       peers.broadcastDisk(report);

@@ -1,6 +1,6 @@
 package dev.ordinal.server.wiring;
 
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.server.config.ConfigRefused;
 import dev.ordinal.server.config.ServerConfig;
 import java.util.Optional;

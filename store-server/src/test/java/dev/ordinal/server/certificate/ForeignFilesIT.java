@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_serverAuth;
 
-import dev.ordinal.client.tls.TlsCredentials;
-import dev.ordinal.client.tls.TlsCredentials.Use;
+import dev.ordinal.client.internal.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.TlsCredentials.Use;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.server.net.CertificateNames;
 import dev.ordinal.server.testing.ForeignCertificate;

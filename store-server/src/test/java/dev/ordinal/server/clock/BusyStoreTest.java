@@ -35,7 +35,7 @@ final class BusyStoreTest {
   private long now;
   private long nextLook = Pace.DEFAULT.poll().toMillis();
 
-  /** One tick of so many finds room in the queue. */
+  /** One tick of this many finds capacity in the queue. */
   private int ticksForOne = 1;
 
   private int ticks;

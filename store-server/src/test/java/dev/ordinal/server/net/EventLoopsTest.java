@@ -2,7 +2,7 @@ package dev.ordinal.server.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.client.tls.Encryption;
+import dev.ordinal.client.internal.tls.Encryption;
 import dev.ordinal.proto.peer.v1.PeerFrame;
 import dev.ordinal.proto.peer.v1.PeerGrpc;
 import io.grpc.CallOptions;

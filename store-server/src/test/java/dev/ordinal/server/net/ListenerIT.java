@@ -2,7 +2,7 @@ package dev.ordinal.server.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.client.tls.Encryption;
+import dev.ordinal.client.internal.tls.Encryption;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

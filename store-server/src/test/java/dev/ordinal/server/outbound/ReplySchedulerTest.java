@@ -42,7 +42,7 @@ class ReplySchedulerTest {
     return call;
   }
 
-  /** Makes whatever there is room for. */
+  /** Makes whatever there is capacity for. */
   private List<String> proceed() {
     sent.clear();
     for (Runnable next = turns.poll(); next != null; next = turns.poll()) {

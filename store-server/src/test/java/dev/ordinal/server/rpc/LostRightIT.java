@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.Message;
-import dev.ordinal.client.tls.Encryption;
+import dev.ordinal.client.internal.tls.Encryption;
 import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.store.RowStateStore;

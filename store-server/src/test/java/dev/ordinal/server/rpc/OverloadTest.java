@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A leader that has room for little, and gets hundreds at a time. */
+/** A leader that has capacity for little, and gets hundreds at a time. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OverloadTest {
   private static final int QUEUE_MAX = 2;

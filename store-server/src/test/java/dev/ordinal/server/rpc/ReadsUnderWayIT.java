@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A replica with room for few reads has lost its only companion, and with it every leader. */
+/** A replica with capacity for few reads has lost its only companion, and with it every leader. */
 class ReadsUnderWayIT {
   private static final int READS_MAX = 8;
   private static final long BEYOND = 1_000_000;
@@ -78,7 +78,7 @@ class ReadsUnderWayIT {
     await().untilAsserted(() -> assertThat(refusal(linearizable())).isEqualTo("NOT_CONFIRMED"));
   }
 
-  /** As many reads as there is room for, all of which wait. */
+  /** As many reads as there is capacity for, all of which wait. */
   private List<ListenableFuture<ReadReply>> fill(ReadRequest read) {
     StoreGrpc.StoreFutureStub stub =
         StoreGrpc.newFutureStub(cluster.channel(left)).withDeadlineAfter(2, TimeUnit.MINUTES);

@@ -2,8 +2,8 @@ package dev.ordinal.server.testing;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.ordinal.client.tls.NettyTls;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.NettyTls;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.local.Ports;
 import dev.ordinal.proto.store.v1.StatusReply;
 import dev.ordinal.proto.store.v1.StatusRequest;
@@ -94,7 +94,7 @@ public final class TestCluster implements AutoCloseable {
     return cluster;
   }
 
-  /** Replicas that keep so many bytes of the log for members that are behind. */
+  /** Replicas that keep this many bytes of the log for members that are behind. */
   public static UnaryOperator<ServerConfig> keepingLogOf(long bytes) {
     return config -> {
       ServerConfig.Consensus usual = config.consensus();

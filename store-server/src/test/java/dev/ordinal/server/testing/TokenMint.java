@@ -59,7 +59,7 @@ public final class TokenMint {
         channel, MetadataUtils.newAttachHeadersInterceptor(headers));
   }
 
-  /** What a token says that counts for so long. */
+  /** What a token says that counts for this long. */
   public static JWTClaimsSet.Builder claims(String identity, Duration left) {
     return new JWTClaimsSet.Builder()
         .subject(identity)

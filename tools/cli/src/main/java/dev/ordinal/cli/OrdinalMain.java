@@ -16,7 +16,7 @@ import dev.ordinal.cli.verb.ScanVerb;
 import dev.ordinal.cli.verb.StatusVerb;
 import dev.ordinal.cli.verb.TxnVerb;
 import dev.ordinal.cli.verb.WatchVerb;
-import dev.ordinal.client.tls.TlsWarmUp;
+import dev.ordinal.client.internal.tls.TlsWarmUp;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.InterruptHook;
 import dev.ordinal.terminal.Verb;

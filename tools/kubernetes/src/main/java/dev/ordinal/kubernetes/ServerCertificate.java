@@ -1,6 +1,6 @@
 package dev.ordinal.kubernetes;
 
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;

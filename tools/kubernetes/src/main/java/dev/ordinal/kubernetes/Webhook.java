@@ -1,9 +1,9 @@
 package dev.ordinal.kubernetes;
 
 import dev.ordinal.client.ClientBuilder;
-import dev.ordinal.client.tls.Encryption;
-import dev.ordinal.client.tls.HttpTls;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.Encryption;
+import dev.ordinal.client.internal.tls.HttpTls;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.http.HttpLimits;
 import dev.ordinal.http.HttpListener;
 import dev.ordinal.kubernetes.metrics.WebhookMetrics;

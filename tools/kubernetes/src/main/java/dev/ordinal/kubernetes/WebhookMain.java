@@ -1,7 +1,7 @@
 package dev.ordinal.kubernetes;
 
 import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.common.GracefulStop;
 import dev.ordinal.common.ListenFailure;

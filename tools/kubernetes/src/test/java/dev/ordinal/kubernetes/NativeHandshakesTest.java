@@ -3,9 +3,9 @@ package dev.ordinal.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.ordinal.client.tls.Encryption;
-import dev.ordinal.client.tls.HttpTls;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.Encryption;
+import dev.ordinal.client.internal.tls.HttpTls;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.http.HttpLimits;
 import dev.ordinal.http.HttpListener;

@@ -1,7 +1,4 @@
-/**
- * TLS for all programs: loads certificates, keys and authorities from PEM files. The files may
- * change at any time, and new connections then use the new content.
- */
+/** Names the files with which a client encrypts its connections, and proves its identity. */
 @NullMarked
 package dev.ordinal.client.tls;
 

@@ -22,7 +22,8 @@ final class JournalReading implements Subscription.Handler {
   private final Consumer<JournalRecord> reader;
 
   /** {@code done} must fail when the client is closed. */
-  JournalReading(CompletableFuture<Boolean> done, JournalRange range, Consumer<JournalRecord> reader) {
+  JournalReading(
+      CompletableFuture<Boolean> done, JournalRange range, Consumer<JournalRecord> reader) {
     this.done = done;
     this.range = range;
     this.reader = reader;
@@ -48,32 +49,32 @@ final class JournalReading implements Subscription.Handler {
     }
   }
 
-    @Override
-    public synchronized void accept(JournalRecord record) {
-      try {
-        if (!done.isDone() && !range.through().isBefore(record.order())) {
-          reader.accept(record);
-        }
-        onProgress(record.order());
-      } catch (Throwable failure) {
-        done.completeExceptionally(failure);
+  @Override
+  public synchronized void accept(JournalRecord record) {
+    try {
+      if (!done.isDone() && !range.through().isBefore(record.order())) {
+        reader.accept(record);
       }
-    }
-
-    @Override
-    public void onProgress(OrderId order) {
-      if (!order.isBefore(range.through())) {
-        done.complete(true);
-      }
-    }
-
-    @Override
-    public void onEnd(OrdinalException cause) {
-      done.completeExceptionally(cause);
-    }
-
-    /** Returns once no call of the reader is in progress. */
-    private synchronized void awaitReader() {
-      done.complete(false);
+      onProgress(record.order());
+    } catch (Throwable failure) {
+      done.completeExceptionally(failure);
     }
   }
+
+  @Override
+  public void onProgress(OrderId order) {
+    if (!order.isBefore(range.through())) {
+      done.complete(true);
+    }
+  }
+
+  @Override
+  public void onEnd(OrdinalException cause) {
+    done.completeExceptionally(cause);
+  }
+
+  /** Returns once no call of the reader is in progress. */
+  private synchronized void awaitReader() {
+    done.complete(false);
+  }
+}

@@ -39,7 +39,11 @@ final class StatusCodec {
             reply.getLogBase(),
             reply.getLogDiskBytes()),
         reply.getMembersList().stream().map(StatusCodec::member).toList(),
-        figures(reply.getFigures()), reply.getFeatureLevel(), space(reply.getSpace()), lastBackup(reply), commitTimes(reply));
+        figures(reply.getFigures()),
+        reply.getFeatureLevel(),
+        space(reply.getSpace()),
+        lastBackup(reply),
+        commitTimes(reply));
   }
 
   private static CommitTimes commitTimes(StatusReply reply) {

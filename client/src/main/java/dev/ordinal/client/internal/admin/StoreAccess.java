@@ -63,7 +63,8 @@ final class StoreAccess implements AccessControl {
   }
 
   private AccessChange send(ChangeAccessRequest.Builder request) {
-    ChangeAccessReply reply = calls.ask(AccessGrpc.getChangeMethod(), request.build(), Calls.Route.LEADER);
+    ChangeAccessReply reply =
+        calls.ask(AccessGrpc.getChangeMethod(), request.build(), Calls.Route.LEADER);
     return new AccessChange(
         OrderId.of(reply.getOrder()),
         reply.getUnchanged(),
@@ -106,7 +107,7 @@ final class StoreAccess implements AccessControl {
           Optional.of(
               new AccessRule.Grant(
                   grant.getRole(), AccessRule.Right.valueOf(grant.getRight().name()), prefix));
-      
+
       case RIGHT_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();
     };
   }
@@ -127,7 +128,11 @@ final class StoreAccess implements AccessControl {
           message.setTokenKey(TokenKey.newBuilder().setName(name).setJwk(jwk));
       case AccessRule.IssuerKey(String issuer, String name, String jwk, String audience) ->
           message.setIssuerKey(
-              IssuerKey.newBuilder().setIssuer(issuer).setName(name).setJwk(jwk).setAudience(audience));
+              IssuerKey.newBuilder()
+                  .setIssuer(issuer)
+                  .setName(name)
+                  .setJwk(jwk)
+                  .setAudience(audience));
     }
     return message.build();
   }

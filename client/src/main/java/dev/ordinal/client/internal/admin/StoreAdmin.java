@@ -52,7 +52,8 @@ public final class StoreAdmin implements Admin {
 
   private ReplicaStatus status(String address, StatusRequest request) {
     return StatusCodec.status(
-        calls.askAt(Address.checked(address), StoreGrpc.getStatusMethod(), request, calls.timeout()));
+        calls.askAt(
+            Address.checked(address), StoreGrpc.getStatusMethod(), request, calls.timeout()));
   }
 
   @Override

@@ -35,7 +35,8 @@ final class StoreLeaseDirectory implements LeaseDirectory {
   /** Covers a key's tag and length, and keeps a request below 4,096 keys. */
   private static final int KEY_OVERHEAD_BYTES = 16;
 
-  private static final LeaseTrace UNKNOWN = new LeaseTrace(OptionalLong.empty(), OptionalLong.empty());
+  private static final LeaseTrace UNKNOWN =
+      new LeaseTrace(OptionalLong.empty(), OptionalLong.empty());
 
   private final Calls calls;
 
@@ -86,9 +87,7 @@ final class StoreLeaseDirectory implements LeaseDirectory {
         if (e.kind() != OrdinalException.Kind.INVALID) {
           throw e;
         }
-        request
-            .getKeysList()
-            .forEach(key -> found.put(Internals.key(key), UNKNOWN));
+        request.getKeysList().forEach(key -> found.put(Internals.key(key), UNKNOWN));
       }
     }
     return key -> found.getOrDefault(key, LeaseTrace.NONE);
@@ -129,8 +128,7 @@ final class StoreLeaseDirectory implements LeaseDirectory {
         Duration.ofMillis(reply.getRemainingMillis()),
         reply.getKeysList().stream().map(key -> Internals.key(key)).toList(),
         reply.getClaimsList().stream()
-            .map(claim ->
-                new LeaseInfo.Claim(Internals.key(claim.getKey()), claim.getAmount()))
+            .map(claim -> new LeaseInfo.Claim(Internals.key(claim.getKey()), claim.getAmount()))
             .toList());
   }
 }

@@ -1,6 +1,4 @@
-/**
- * Implements the calls for operators, and those of programs that make backups.
- */
+/** Implements the calls for operators, and those of programs that make backups. */
 @Internal
 @NullMarked
 package dev.ordinal.client.internal.admin;

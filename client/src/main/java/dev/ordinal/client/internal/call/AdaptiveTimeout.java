@@ -36,7 +36,7 @@ public final class AdaptiveTimeout {
     slowest.note(nowNanos - sinceNanos, nowNanos);
   }
 
-  /** An attempt has waited so long in vain. Attempts that fail together count once. */
+  /** An attempt has waited this long in vain. Attempts that fail together count once. */
   public void failed(long waitedNanos) {
     inVainNanos = Math.max(inVainNanos, waitedNanos);
   }

@@ -1,7 +1,7 @@
 package dev.ordinal.client.internal.call;
 
 import dev.ordinal.client.ClientBuilder;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.ordinal.client.internal.call;
 
 import dev.ordinal.client.internal.loop.ClientLoop;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
 import java.security.cert.X509Certificate;

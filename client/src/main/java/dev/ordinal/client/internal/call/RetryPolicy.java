@@ -66,7 +66,8 @@ public final class RetryPolicy {
       case CommitAnswer.Lost(String reason) -> new Decision(action, true, null, 0, reason);
       case CommitAnswer.SessionLost(String reason) ->
           new Decision(withoutSession(mayHaveHappened), false, null, 0, reason);
-      case CommitAnswer.Final _ -> throw new IllegalArgumentException("an outcome is not retried: " + answer);
+      case CommitAnswer.Final _ ->
+          throw new IllegalArgumentException("an outcome is not retried: " + answer);
     };
   }
 

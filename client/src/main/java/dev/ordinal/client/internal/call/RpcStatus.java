@@ -13,8 +13,8 @@ import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.RetainedRange;
 import dev.ordinal.client.internal.loop.Errors;
+import dev.ordinal.client.internal.tls.TlsFailure;
 import dev.ordinal.client.internal.wire.RefusalCodec;
-import dev.ordinal.client.tls.TlsFailure;
 import dev.ordinal.proto.store.v1.Conflict;
 import dev.ordinal.proto.store.v1.Lag;
 import dev.ordinal.proto.store.v1.LeaderHint;
@@ -155,7 +155,8 @@ public final class RpcStatus {
 
   private CommitAnswer exhausted(String address) {
     if (reason().equals("STORE_FULL")) {
-      return new CommitAnswer.Final(new Outcome.NotAccepted(Outcome.NotAccepted.Cause.STORE_FULL, text("")));
+      return new CommitAnswer.Final(
+          new Outcome.NotAccepted(Outcome.NotAccepted.Cause.STORE_FULL, text("")));
     }
     if (reason().equals("SHARE_EXHAUSTED")) {
       return detail(RetryInfo.class) == null
@@ -186,8 +187,7 @@ public final class RpcStatus {
 
   private static CommitAnswer refused(
       List<dev.ordinal.proto.store.v1.Refusal> refusals, long currentOrder) {
-    List<GroupOutcome> groups =
-        refusals.stream().<GroupOutcome>map(RefusalCodec::refusal).toList();
+    List<GroupOutcome> groups = refusals.stream().<GroupOutcome>map(RefusalCodec::refusal).toList();
     return new CommitAnswer.Final(new Outcome.Refused(groups, OrderId.of(currentOrder)));
   }
 

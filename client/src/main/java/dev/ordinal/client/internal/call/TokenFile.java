@@ -1,5 +1,6 @@
 package dev.ordinal.client.internal.call;
 
+import dev.ordinal.common.TextFile;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -12,8 +13,6 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -65,13 +64,9 @@ public final class TokenFile implements ClientInterceptor {
     return told == null || told.isBlank() ? Optional.empty() : Optional.of(Path.of(told));
   }
 
-  /**
-   * A token is visible ASCII. Everything else is stripped, because editors and shells add line
-   * ends, byte order marks and the zero bytes of UTF-16.
-   */
+  /** A token is visible ASCII. Editors and shells add line breaks and spaces. */
   private String read() throws IOException {
-    return new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1)
-        .replaceAll("[^!-~]", "");
+    return TextFile.read(file).replaceAll("[^!-~]", "");
   }
 
   /** Fails all calls to {@code address}, because the token would cross the network in plaintext. */

@@ -1,5 +1,6 @@
 /**
- * Knows the replicas and their leader, adds the token and the identity of the store to each call, and decides where and when a failed call is repeated.
+ * Knows the replicas and their leader, adds the token and the identity of the store to each call,
+ * and decides where and when a failed call is repeated.
  */
 @Internal
 @NullMarked

@@ -4,7 +4,6 @@ import dev.ordinal.client.ClientFigures;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Outcome.NotAccepted.Cause;
-import dev.ordinal.client.TransactionId;
 import dev.ordinal.client.internal.call.AdaptiveTimeout;
 import dev.ordinal.client.internal.call.Calls;
 import dev.ordinal.client.internal.call.ClientSettings;
@@ -48,7 +47,8 @@ public final class Committer implements CommitPath.Events {
   public static final int FRAME_BYTES_MAX = 1 << 20;
 
   /** The outcome of a transaction that is submitted after close. */
-  private static final Outcome CLOSED = new Outcome.NotAccepted(Cause.CLOSED, "the client is closed");
+  private static final Outcome CLOSED =
+      new Outcome.NotAccepted(Cause.CLOSED, "the client is closed");
 
   // The shortest and the longest time between two checks of deadlines and stalls.
   private static final long SWEEP_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(20);
@@ -58,6 +58,7 @@ public final class Committer implements CommitPath.Events {
   private final Replicas replicas;
   private final ClientSettings settings;
   private final Sessions sessions;
+  private final OwnOutcomes own;
   private final Queue<PendingCommit> incoming = new ConcurrentLinkedQueue<>();
   private final AtomicInteger outstanding = new AtomicInteger();
   private final AtomicLong calls = new AtomicLong();
@@ -88,6 +89,7 @@ public final class Committer implements CommitPath.Events {
     this.backoff = RetryPolicy.backoff(loop.host());
     this.replicas = replicas;
     this.settings = settings;
+    this.own = new OwnOutcomes(replicas);
     this.patience = replicas.adaptive(replicas::commitAttemptTimeout);
     this.sessions = new Sessions(calls, replicas.store(), settings.name());
   }
@@ -107,7 +109,9 @@ public final class Committer implements CommitPath.Events {
       commit.end(CLOSED);
     } else if (outstanding.incrementAndGet() > max) {
       outstanding.decrementAndGet();
-      commit.end(new Outcome.NotAccepted(Cause.TOO_MANY_PENDING, max + " transactions of this client are already pending"));
+      commit.end(
+          new Outcome.NotAccepted(
+              Cause.TOO_MANY_PENDING, max + " transactions of this client are already pending"));
     } else {
       incoming.add(commit);
       wake();
@@ -247,7 +251,7 @@ public final class Committer implements CommitPath.Events {
         return commit;
       }
       commit.reason("its predecessor does not directly precede it in the session");
-      finish(commit, notAccepted(Cause.CHAIN_BROKEN, commit));
+      finish(commit, own.notAccepted(Cause.CHAIN_BROKEN, commit));
     }
   }
 
@@ -268,7 +272,7 @@ public final class Committer implements CommitPath.Events {
     waiting.forEach(commit -> commit.reason(String.valueOf(cause.getMessage())));
     if (Sessions.isFinal(cause)) {
       Cause why = Detours.caused(cause) ? Cause.UNAVAILABLE : Cause.NO_SESSION;
-      List.copyOf(waiting).forEach(commit -> finish(commit, notAccepted(why, commit)));
+      List.copyOf(waiting).forEach(commit -> finish(commit, own.notAccepted(why, commit)));
     }
     pause(0);
     wake();
@@ -314,7 +318,7 @@ public final class Committer implements CommitPath.Events {
         commit.leaveSession();
         repeats.put(commit.tag(), commit);
       }
-      case GIVE_UP -> finish(commit, unknown(commit));
+      case GIVE_UP -> finish(commit, own.unknown(commit));
     }
   }
 
@@ -333,7 +337,7 @@ public final class Committer implements CommitPath.Events {
     String notLogged = OutcomeCodec.whyNotLogged(outcome);
     if (notLogged != null && commit.mayHaveHappened()) {
       commit.reason(notLogged);
-      finish(commit, unknown(commit));
+      finish(commit, own.unknown(commit));
     } else {
       finish(commit, outcome);
     }
@@ -411,7 +415,7 @@ public final class Committer implements CommitPath.Events {
   /** Ends a transaction without an answer: unknown if it may have taken effect. */
   private void finishAsItStands(PendingCommit commit) {
     Cause cause = ended ? Cause.CLOSED : Cause.UNAVAILABLE;
-    finish(commit, commit.mayHaveHappened() ? unknown(commit) : notAccepted(cause, commit));
+    finish(commit, commit.mayHaveHappened() ? own.unknown(commit) : own.notAccepted(cause, commit));
   }
 
   /**
@@ -433,19 +437,6 @@ public final class Committer implements CommitPath.Events {
       overload.forget();
       present.abandon("no answer in time");
     }
-  }
-
-  private Outcome unknown(PendingCommit commit) {
-    return new Outcome.Unknown(Optional.ofNullable(commit.session()).map(known -> new TransactionId(known.id(), commit.sequence())), reason(commit));
-  }
-
-  private Outcome notAccepted(Cause cause, PendingCommit commit) {
-    return new Outcome.NotAccepted(cause, reason(commit));
-  }
-
-  private String reason(PendingCommit commit) {
-    String own = commit.reason();
-    return replicas.store().explained(own == null ? replicas.problem() : own);
   }
 
   private void finish(PendingCommit commit, Outcome outcome) {
@@ -500,7 +491,9 @@ public final class Committer implements CommitPath.Events {
     for (PendingCommit commit : byDeadline) {
       commit
           .future()
-          .complete(new Outcome.Unknown(Optional.empty(), "the client was closed while a callback blocked it"));
+          .complete(
+              new Outcome.Unknown(
+                  Optional.empty(), "the client was closed while a callback blocked it"));
     }
   }
 }

@@ -129,7 +129,9 @@ public final class OutcomeCodec {
       }
     }
     return new Outcome.Committed(
-        OrderId.of(message.getOrder()), groups(message.getGroupsList()), placements.buildKeepingLast());
+        OrderId.of(message.getOrder()),
+        groups(message.getGroupsList()),
+        placements.buildKeepingLast());
   }
 
   private static List<GroupOutcome> groups(List<dev.ordinal.proto.store.v1.GroupOutcome> messages) {

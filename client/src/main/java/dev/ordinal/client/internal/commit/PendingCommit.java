@@ -34,7 +34,8 @@ public final class PendingCommit {
    * @param number the client's count of commit calls
    * @param future the caller's future; completing it from outside has no effect here
    */
-  PendingCommit(EncodedTransaction transaction,
+  PendingCommit(
+      EncodedTransaction transaction,
       boolean rowsWanted,
       long number,
       long deadlineNanos,

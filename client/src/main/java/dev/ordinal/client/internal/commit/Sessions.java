@@ -65,8 +65,7 @@ public final class Sessions {
   /** What the answer to a query says about {@code of}. Any thread may call it. */
   public Optional<Outcome> outcome(TransactionId of, QueryOutcomeReply reply) {
     if (of.session() > 0 && of.session() <= formerThrough()) {
-      return Optional.of(
-          new Outcome.Unknown(Optional.of(of), "the store was replaced"));
+      return Optional.of(new Outcome.Unknown(Optional.of(of), "the store was replaced"));
     }
     if (!reply.hasOutcome()) {
       return Optional.empty();

@@ -1,5 +1,6 @@
 /**
- * Sends transactions in batches, and repeats each within a session until it has an outcome, so that it takes effect at most once.
+ * Sends transactions in batches, and repeats each within a session until it has an outcome, so that
+ * it takes effect at most once.
  */
 @Internal
 @NullMarked

@@ -346,7 +346,7 @@ public final class Feed {
 
     private final long startedNanos = loop.nanoTime();
     private final SilenceTimer silence =
-        new SilenceTimer(loop.host(), thread, patience,  this::leave);
+        new SilenceTimer(loop.host(), thread, patience, this::leave);
     private boolean isLoading;
     private boolean ended;
 

@@ -32,7 +32,8 @@ public final class RecordTail implements Subscription, Feed.Follower {
    *
    * @param through null: they have no end
    */
-  public record Span(HistoryId history, OrderId after, @Nullable OrderId through, boolean keysOnly) {}
+  public record Span(
+      HistoryId history, OrderId after, @Nullable OrderId through, boolean keysOnly) {}
 
   public RecordTail(
       ClientLoop loop,

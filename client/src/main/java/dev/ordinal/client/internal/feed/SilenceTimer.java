@@ -19,26 +19,22 @@ final class SilenceTimer {
   private final Host host;
   private final SerialExecutor thread;
   private final AdaptiveTimeout timeout;
-  
+
   private final Consumer<Duration> onSilent;
   private long sinceNanos;
   private boolean isOverdue;
   private @Nullable Future<?> next;
 
   /**
-   * 
    * @param onSilent gets the timeout when it has passed
    */
   SilenceTimer(
-      Host host,
-      SerialExecutor thread,
-      AdaptiveTimeout timeout,
-      
-      Consumer<Duration> onSilent) {
+      Host host, SerialExecutor thread, AdaptiveTimeout timeout, Consumer<Duration> onSilent) {
+
     this.host = host;
     this.thread = thread;
     this.timeout = timeout;
-    
+
     this.onSilent = onSilent;
   }
 
@@ -88,7 +84,6 @@ final class SilenceTimer {
     sinceNanos = now - OVERDUE.toNanos();
     Duration whole = timeout.at(now);
     next = thread.schedule(whole.minus(OVERDUE), () -> expire(whole));
-    
   }
 
   private void expire(Duration waited) {

@@ -1,6 +1,4 @@
-/**
- * Keeps a subscription open across failures of replicas, for mirrors, watches and programs.
- */
+/** Keeps a subscription open across failures of replicas, for mirrors, watches and programs. */
 @Internal
 @NullMarked
 package dev.ordinal.client.internal.feed;

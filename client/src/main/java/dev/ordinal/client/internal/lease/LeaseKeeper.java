@@ -48,7 +48,7 @@ public final class LeaseKeeper {
 
   private static final String CLOSED = "the client is closed";
 
-  /** A timer that a new lease has replaced stays in the loop for so long at most. */
+  /** A timer that a new lease has replaced stays in the loop for this long at most. */
   private static final Duration SLEEP_MAX = Duration.ofSeconds(5);
 
   /** Checks per shortest time to live. */

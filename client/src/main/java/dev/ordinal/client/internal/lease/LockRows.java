@@ -52,7 +52,8 @@ record LockRows(Lease lease, List<Operation.Put> puts) {
    */
   private static Key campaignKey(Key election) {
     long hash = Hashing.sha256().hashBytes(election.toBytes()).asLong();
-    ByteString whole = Utf8.of("%s%016x/".formatted(CAMPAIGNS, hash)).concat(Internals.bytes(election));
+    ByteString whole =
+        Utf8.of("%s%016x/".formatted(CAMPAIGNS, hash)).concat(Internals.bytes(election));
     return Internals.key(whole.substring(0, Math.min(whole.size(), Key.BYTES_MAX)));
   }
 

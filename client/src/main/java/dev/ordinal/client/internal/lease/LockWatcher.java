@@ -90,8 +90,7 @@ final class LockWatcher {
   private void round() {
     CompletableFuture<?>[] checks =
         takeTurns(ROUND_MAX).stream().map(HeldLock::check).toArray(CompletableFuture<?>[]::new);
-    var _ =
-        CompletableFuture.allOf(checks).whenComplete((nothing, failure) -> scheduleRound());
+    var _ = CompletableFuture.allOf(checks).whenComplete((nothing, failure) -> scheduleRound());
   }
 
   /** Returns the first locks, and moves them to the end of the queue. */

@@ -164,7 +164,8 @@ public final class Locks {
     }
 
     private OrdinalException.@Nullable Kind whyNot(Outcome outcome) {
-      if (outcome instanceof Outcome.NotAccepted(var cause, _) && cause == Outcome.NotAccepted.Cause.CLOSED) {
+      if (outcome instanceof Outcome.NotAccepted(var cause, _)
+          && cause == Outcome.NotAccepted.Cause.CLOSED) {
         return OrdinalException.Kind.CLOSED;
       }
       if (!rows.lease().isHeld()) {
@@ -172,7 +173,11 @@ public final class Locks {
       }
       if (outcome instanceof Outcome.Refused refused) {
         return refused.refusals().stream()
-            .map(Refusal::reason).filter(reason -> !(reason instanceof RefusalReason.GuardFailed)).findFirst().map(reason -> reason instanceof RefusalReason.LeaseEnded
+            .map(Refusal::reason)
+            .filter(reason -> !(reason instanceof RefusalReason.GuardFailed))
+            .findFirst()
+            .map(reason ->
+                reason instanceof RefusalReason.LeaseEnded
                     ? OrdinalException.Kind.LEASE_ENDED
                     : OrdinalException.Kind.REFUSED)
             .orElse(null);

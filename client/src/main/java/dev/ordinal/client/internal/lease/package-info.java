@@ -1,6 +1,4 @@
-/**
- * Keeps leases alive, and builds locks and elections on them.
- */
+/** Keeps leases alive, and builds locks and elections on them. */
 @Internal
 @NullMarked
 package dev.ordinal.client.internal.lease;

@@ -18,18 +18,21 @@ public final class Errors {
   }
 
   /** The store has the history {@code present}, and the caller's order IDs are of {@code known}. */
-  public static OrdinalException historyChanged(HistoryId known, HistoryId present, @Nullable RetainedRange retained) {
+  public static OrdinalException historyChanged(
+      HistoryId known, HistoryId present, @Nullable RetainedRange retained) {
     return Internals.outOfRange(
         ("the store has a new history: the history is %s and was %s. It was restored from a"
                 + " backup, recovered or replaced, so transactions may have been lost")
             .formatted(present, known),
-        retained, present);
+        retained,
+        present);
   }
 
   /** Ends a wait, and sets the thread's interrupt flag again. */
   public static OrdinalException interrupted(InterruptedException cause) {
     Thread.currentThread().interrupt();
-    return new OrdinalException(OrdinalException.Kind.TIMED_OUT, "interrupted while waiting", cause);
+    return new OrdinalException(
+        OrdinalException.Kind.TIMED_OUT, "interrupted while waiting", cause);
   }
 
   /** Unwraps the failure of one of this client's futures. */

@@ -1,7 +1,7 @@
 package dev.ordinal.client.internal.loop;
 
-import dev.ordinal.client.tls.NettyTls;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.NettyTls;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.common.Host;
 import dev.ordinal.common.TimerEventLoop;
 import io.grpc.ClientInterceptor;

@@ -1,7 +1,7 @@
 package dev.ordinal.client.internal.loop;
 
 import dev.ordinal.client.Lease;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.common.Host;
 import io.grpc.ClientInterceptor;
 import io.grpc.Deadline;

@@ -1,5 +1,6 @@
 /**
- * The event loop of a client, the transport that a simulation replaces, and the futures that complete on that loop.
+ * The event loop of a client, the transport that a simulation replaces, and the futures that
+ * complete on that loop.
  */
 @Internal
 @NullMarked

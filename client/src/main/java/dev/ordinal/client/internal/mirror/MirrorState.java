@@ -120,10 +120,7 @@ public final class MirrorState {
       throw new StreamGapException(
           "rows at two order IDs, %s and %s".formatted(before.order(), order));
     }
-    RowTree rows =
-        before
-            .rows()
-            .with(state.getRowsList().stream().map(RowCodec::row).toList());
+    RowTree rows = before.rows().with(state.getRowsList().stream().map(RowCodec::row).toList());
     if (!state.getLast()) {
       loading = new Loading(order, rows);
       return List.of();
@@ -145,7 +142,7 @@ public final class MirrorState {
             "record %s came after order ID %s".formatted(order, next.order()));
       }
       List<Change> changes = record.changes();
-      
+
       next =
           new MirrorView(
               scope, next.history(), order, next.rows().with(new RecordEdits(order, changes)));

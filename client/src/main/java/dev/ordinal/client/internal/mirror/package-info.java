@@ -1,6 +1,4 @@
-/**
- * Builds the immutable views of a mirror from the records of a feed, and detects gaps.
- */
+/** Builds the immutable views of a mirror from the records of a feed, and detects gaps. */
 @Internal
 @NullMarked
 package dev.ordinal.client.internal.mirror;

@@ -47,14 +47,16 @@ public final class LocalPlacer implements Placer {
   /** Takes {@code watch} over. */
   public static Placer start(OrdinalClient client, PoolWatch watch) {
     LocalPlacer placer = new LocalPlacer(client, watch);
-    var _ = client.host().start("ordinal-placer", Thread.ofPlatform().daemon().factory(), placer::run);
+    var _ =
+        client.host().start("ordinal-placer", Thread.ofPlatform().daemon().factory(), placer::run);
     return placer;
   }
 
   @Override
   public CompletableFuture<PlacementResult> placeGang(
       List<PlacementRequest> tasks, PlacementWait wait) {
-    PlacementCall call = new PlacementCall(tasks.stream().map(Internals::task).toList(), wait, host.nanoTime());
+    PlacementCall call =
+        new PlacementCall(tasks.stream().map(Internals::task).toList(), wait, host.nanoTime());
     CompletableFuture<PlacementResult> result = Promise.on(host, this::checkMayWait);
     OrdinalException refusal = admit(new PendingPlacement(call, result, pending::decrementAndGet));
     if (refusal != null) {

@@ -102,7 +102,8 @@ final class MachineChoice {
   private static boolean isReservable(Pool pool, Amounts size) {
     Amounts capacity = pool.capacity();
     Amounts reserved = pool.reserved();
-    return !pool.isClosed() && Internals.isWithin(size, name -> capacity.get(name) - reserved.get(name));
+    return !pool.isClosed()
+        && Internals.isWithin(size, name -> capacity.get(name) - reserved.get(name));
   }
 
   /** The search for the machines of one task. */

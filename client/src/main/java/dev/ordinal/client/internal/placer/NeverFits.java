@@ -17,8 +17,7 @@ import java.util.TreeSet;
 final class NeverFits {
   private NeverFits() {}
 
-  static Optional<String> onMachines(
-      List<Task> tasks, Machines machines, Obstacles known) {
+  static Optional<String> onMachines(List<Task> tasks, Machines machines, Obstacles known) {
     return tasks.stream()
         .map(Task::size)
         .distinct()

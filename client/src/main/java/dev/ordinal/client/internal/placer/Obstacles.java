@@ -22,7 +22,7 @@ final class Obstacles {
     refusals++;
     Set<Pair> pairs = why.unmetDemand().orElseThrow().neverFits() ? hopeless : refused;
     machines.forEach(machine -> pairs.add(new Pair(task.key(), machine)));
-    
+
     if (why.problem() == PoolRefusal.Problem.EXHAUSTED && why.dimension().isEmpty()) {
       takenNames.add(why.key());
     }

@@ -101,7 +101,8 @@ final class PlacementCall {
   }
 
   Key reservationOf(Task task) {
-    return Key.of(Bytes.concat(Objects.requireNonNull(reservations).toBytes(), task.key().toBytes()));
+    return Key.of(
+        Bytes.concat(Objects.requireNonNull(reservations).toBytes(), task.key().toBytes()));
   }
 
   boolean hasReservation() {
@@ -282,7 +283,8 @@ final class PlacementCall {
       result =
           Results.refused(
               guarded == null
-                  ? why.explanation() : "a guard on %s does not hold, or the row to change is missing"
+                  ? why.explanation()
+                  : "a guard on %s does not hold, or the row to change is missing"
                       .formatted(guarded));
     }
   }
@@ -300,7 +302,8 @@ final class PlacementCall {
         || (reason instanceof RefusalReason.LeaseEnded && !guardsLease);
   }
 
-  private void refusedByPool(PlacementAttempt attempt, PoolRefusal why, String explanation, long nowNanos) {
+  private void refusedByPool(
+      PlacementAttempt attempt, PoolRefusal why, String explanation, long nowNanos) {
     PoolRefusal.UnmetDemand unmet = why.unmetDemand().orElse(null);
     int index = unmet == null ? -1 : indexOf(unmet.row(), attempt.purpose());
     if (unmet == null || index < 0) {

@@ -23,8 +23,16 @@ import org.jspecify.annotations.Nullable;
  * @param onMachine those that depend on the machine
  */
 public record Task(
-    Key key, Value value, Amounts size, Predicate<Key> filter, @Nullable ToDoubleBiFunction<Key, Pool> ranking,
-    List<Demand> sharedDemands, List<Function<Key, Demand>> onMachine, List<Guard> guards, List<Operation> writes, Tenure tenure) {
+    Key key,
+    Value value,
+    Amounts size,
+    Predicate<Key> filter,
+    @Nullable ToDoubleBiFunction<Key, Pool> ranking,
+    List<Demand> sharedDemands,
+    List<Function<Key, Demand>> onMachine,
+    List<Guard> guards,
+    List<Operation> writes,
+    Tenure tenure) {
   boolean allows(Key machine) {
     return filter.test(machine);
   }
@@ -34,9 +42,7 @@ public record Task(
   }
 
   List<Demand> localDemands(Key machine) {
-    return onMachine.stream()
-        .map(demand -> demand.apply(machine))
-        .toList();
+    return onMachine.stream().map(demand -> demand.apply(machine)).toList();
   }
 
   List<Demand> localNames(Key machine) {

@@ -1,5 +1,6 @@
 /**
- * Chooses machines for tasks from a watch, commits the choices in batches, and waits or reserves where nothing fits.
+ * Chooses machines for tasks from a watch, commits the choices in batches, and waits or reserves
+ * where nothing fits.
  */
 @Internal
 @NullMarked

@@ -81,8 +81,11 @@ public final class RetryLoops {
     if (outcome instanceof Outcome.Refused refused) {
       for (Refusal refusal : refused.refusals()) {
         Key key = refusal.key().orElse(null);
-        if (refusal.reason() instanceof RefusalReason.Conflict conflict && key != null && writes(transaction, key)) {
-          conflicted(key, transaction.readOrder().orElse(OrderId.NONE), conflict.order(), sentNanos);
+        if (refusal.reason() instanceof RefusalReason.Conflict conflict
+            && key != null
+            && writes(transaction, key)) {
+          conflicted(
+              key, transaction.readOrder().orElse(OrderId.NONE), conflict.order(), sentNanos);
           return;
         }
       }

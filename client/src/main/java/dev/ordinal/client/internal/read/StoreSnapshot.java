@@ -190,7 +190,9 @@ public final class StoreSnapshot implements Snapshot, ViewReads.Source {
   }
 
   private static ReadRequest request(Collection<Key> keys) {
-    return ReadRequest.newBuilder().addAllKeys(keys.stream().map(Internals::bytes).toList()).build();
+    return ReadRequest.newBuilder()
+        .addAllKeys(keys.stream().map(Internals::bytes).toList())
+        .build();
   }
 
   /** All pages of one request. */
@@ -302,7 +304,8 @@ public final class StoreSnapshot implements Snapshot, ViewReads.Source {
         }
       }
       case Consistency.Bounded(Duration age, long missing) ->
-          asked.setBounded(Bounded.newBuilder().setAgeMillisMax(age.toMillis()).setMissingMax(missing));
+          asked.setBounded(
+              Bounded.newBuilder().setAgeMillisMax(age.toMillis()).setMissingMax(missing));
       case Consistency.Latest() -> asked.setLatest(Latest.getDefaultInstance());
     }
     return asked.build();

@@ -1,5 +1,6 @@
 /**
- * Snapshots that read from the store. Small reads share calls, and reads of hot keys queue at the leader.
+ * Snapshots that read from the store. Small reads share calls, and reads of hot keys queue at the
+ * leader.
  */
 @Internal
 @NullMarked

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /** The whole store at the order ID of a mirror's view. It asks only for what the mirror lacks. */
-public final class ReadThroughView implements ReadView {
+final class ReadThroughView implements ReadView {
   private final MirrorView mirrored;
   private final ReadView store;
 
@@ -33,7 +33,7 @@ public final class ReadThroughView implements ReadView {
   }
 
   /** The scope of an application's own view is unknown, so the store answers all its reads. */
-  public static ReadView of(Mirror.View view, Calls calls) {
+  static ReadView of(Mirror.View view, Calls calls) {
     ReadView store = StoreSnapshot.asOf(calls, view);
     return view instanceof MirrorView mirrored ? new ReadThroughView(mirrored, store) : store;
   }

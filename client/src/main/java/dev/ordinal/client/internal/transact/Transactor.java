@@ -109,7 +109,8 @@ public final class Transactor {
       contended.leftUnchanged(view::readOnly);
       CommitAttempt done =
           view.isReadOnly()
-              ? new CommitAttempt(new Outcome.Committed(view.order(), List.of(), Map.of()), Optional.empty())
+              ? new CommitAttempt(
+                  new Outcome.Committed(view.order(), List.of(), Map.of()), Optional.empty())
               : repeats.commit(view);
       if (attempt < attemptsMax && isRetryable(done.outcome())) {
         Duration took = Duration.ofNanos(host.nanoTime() - began);

@@ -1,6 +1,4 @@
-/**
- * Builds the immutable views of a watch from the updates of pools.
- */
+/** Builds the immutable views of a watch from the updates of pools. */
 @Internal
 @NullMarked
 package dev.ordinal.client.internal.watch;

@@ -184,7 +184,6 @@ public final class OperationCodec {
     }
   }
 
-  
   private static void writeDemands(WireWriter out, int field, List<Demand> demands) {
     for (Demand demand : demands) {
       int begun = out.begin(field);

@@ -111,7 +111,11 @@ public final class RecordDecoder {
           ? change
           : new Change(
               change.key(),
-              Internals.row(row.key(), row.hasContent() ? row.content() : null, known, Internals.details(row)),
+              Internals.row(
+                  row.key(),
+                  row.hasContent() ? row.content() : null,
+                  known,
+                  Internals.details(row)),
               change.priorOrder());
     });
   }
@@ -135,7 +139,8 @@ public final class RecordDecoder {
     for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
       switch (tag) {
         case KEY_FIELD_NUMBER << TAG_SHIFT | DELIMITED -> key = in.readByteArray();
-        case VALUE_FIELD_NUMBER << TAG_SHIFT | DELIMITED -> content = Internals.value(in.readBytes());
+        case VALUE_FIELD_NUMBER << TAG_SHIFT | DELIMITED ->
+            content = Internals.value(in.readBytes());
         case COUNTER_FIELD_NUMBER << TAG_SHIFT | DELIMITED ->
             content = RowCodec.counter(message(dev.ordinal.proto.store.v1.Counter.parser()));
         case DELETED_FIELD_NUMBER << TAG_SHIFT | DELIMITED -> isDeleted = in.skipField(tag);

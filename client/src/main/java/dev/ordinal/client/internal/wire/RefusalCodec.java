@@ -103,7 +103,8 @@ public final class RefusalCodec {
     if (!message.hasRangeEnd()) {
       return KeyRange.all();
     }
-    Key first = message.getKey().isEmpty() ? KeyRange.all().start() : Internals.key(message.getKey());
+    Key first =
+        message.getKey().isEmpty() ? KeyRange.all().start() : Internals.key(message.getKey());
     return message.getRangeEnd().isEmpty()
         ? KeyRange.from(first)
         : KeyRange.between(first, Internals.key(message.getRangeEnd()));

@@ -33,7 +33,8 @@ public final class RowCodec {
             message.getLease(),
             message.getIsPool(),
             message.getAllocationsList());
-    return Internals.row(Internals.key(message.getKey()), content, OrderId.of(message.getModifiedAt()), details);
+    return Internals.row(
+        Internals.key(message.getKey()), content, OrderId.of(message.getModifiedAt()), details);
   }
 
   public static Allocation allocation(dev.ordinal.proto.store.v1.Allocation message) {

@@ -47,7 +47,12 @@ public final class TransactionCodec {
   private final WireWriter out = new WireWriter();
 
   /** The parts of a transaction outside its groups. */
-  public record Header(HistoryId history, @Nullable OrderId readOrder, Mode mode, Policy policy, Map<String, String> labels) {
+  public record Header(
+      HistoryId history,
+      @Nullable OrderId readOrder,
+      Mode mode,
+      Policy policy,
+      Map<String, String> labels) {
     public Header {
       labels = ImmutableMap.copyOf(labels);
     }
@@ -150,7 +155,8 @@ public final class TransactionCodec {
       case Guard.LeaseAlive(long lease) -> out.unsigned(LEASE_ALIVE_FIELD_NUMBER, lease);
       case Guard.Exists _ -> out.bool(EXISTS_FIELD_NUMBER, true);
       case Guard.Absent _ -> out.bool(EXISTS_FIELD_NUMBER, false);
-      case Guard.ValueEquals(_, Value value) -> out.bytes(VALUE_EQUALS_FIELD_NUMBER, Internals.bytes(value));
+      case Guard.ValueEquals(_, Value value) ->
+          out.bytes(VALUE_EQUALS_FIELD_NUMBER, Internals.bytes(value));
       case Guard.CounterAtLeast(_, long low) -> out.signed(COUNTER_AT_LEAST_FIELD_NUMBER, low);
       case Guard.CounterAtMost(_, long high) -> out.signed(COUNTER_AT_MOST_FIELD_NUMBER, high);
     }

@@ -1,5 +1,6 @@
 /**
- * Encodes transactions, decodes rows, records, pools and refusals, and checks the limits. It has no threads and does no I/O.
+ * Encodes transactions, decodes rows, records, pools and refusals, and checks the limits. It has no
+ * threads and does no I/O.
  */
 @Internal
 @NullMarked

@@ -75,7 +75,8 @@ class RpcStatusTest {
   @Test
   void aConflictNamesTheKeyAndWhoWasFaster() {
     dev.ordinal.proto.store.v1.Refusal refusal =
-        dev.ordinal.proto.store.v1.Refusal.newBuilder().setText("k was written")
+        dev.ordinal.proto.store.v1.Refusal.newBuilder()
+            .setText("k was written")
             .setKind(dev.ordinal.proto.store.v1.Refusal.Kind.WRITE)
             .setKey(ByteString.copyFromUtf8("k"))
             .setOrder(9)
@@ -84,7 +85,8 @@ class RpcStatusTest {
     Outcome.Refused expected =
         new Outcome.Refused(
             List.of(
-                new Refusal(new RefusalReason.Written(Key.of("k"), OrderId.of(9), 4), "k was written")),
+                new Refusal(
+                    new RefusalReason.Written(Key.of("k"), OrderId.of(9), 4), "k was written")),
             OrderId.of(11));
     Conflict detail = Conflict.newBuilder().addRefusals(refusal).setCurrentOrder(11).build();
     assertThat(commit(Status.Code.ABORTED, detail)).isEqualTo(new CommitAnswer.Final(expected));

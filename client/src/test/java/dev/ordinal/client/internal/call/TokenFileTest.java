@@ -27,7 +27,7 @@ class TokenFileTest {
   void aTokenIsReadAsEditorsAndShellsSaveIt() throws IOException {
     Path file = folder.resolve("token");
     for (String text : List.of(TOKEN, TOKEN + "\r\n", "\uFEFF" + TOKEN + "\n")) {
-      for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
+      for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16)) {
         Files.write(file, text.getBytes(charset));
         assertThat(new TokenFile(file).token()).isEqualTo(TOKEN);
       }

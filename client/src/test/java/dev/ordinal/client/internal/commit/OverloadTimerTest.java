@@ -22,7 +22,7 @@ class OverloadTimerTest {
     assertThat(overload.lasts(SPAN, 1_099)).isFalse();
   }
 
-  /** The last transactions gave up; those that come an hour later find a replica with room. */
+  /** The last transactions gave up; those that come an hour later find a replica with capacity. */
   @Test
   void anOldOverloadDoesNotCountAgainstALaterTransaction() {
     overload.answered(true, 0);

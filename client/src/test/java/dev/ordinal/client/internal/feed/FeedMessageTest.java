@@ -96,7 +96,9 @@ class FeedMessageTest {
                 .map(label -> Map.entry(label.getName(), label.getValue()))
                 .toList());
     assertThat(Internals.bytes(record.digest())).isEqualTo(sent.getDigest());
-    assertThat(record.changes()).zipSatisfy(sent.getEffectsList(), (change, effect) -> assertSame(change, effect, sent.getOrder()));
+    assertThat(record.changes())
+        .zipSatisfy(
+            sent.getEffectsList(), (change, effect) -> assertSame(change, effect, sent.getOrder()));
     assertThat(record.time()).isEqualTo(RowCodec.time(sent.getTimeMillis()));
     assertThat(record.caller().orElse("")).isEqualTo(sent.getCaller());
   }
@@ -120,7 +122,9 @@ class FeedMessageTest {
       } else if (sent.hasCounter()) {
         read.setCounter(sent.getCounter());
       }
-      assertThat(found.row()).as("the row that a read would give").isEqualTo(RowCodec.row(read.build()));
+      assertThat(found.row())
+          .as("the row that a read would give")
+          .isEqualTo(RowCodec.row(read.build()));
     }
   }
 

@@ -31,8 +31,8 @@ class LeaseKeeperTest {
   private final SkippingTransport time = new SkippingTransport();
   private final ClientLoop loop = new ClientLoop(time);
   private final ClientSettings hurried =
-      Internals.settings(OrdinalClient.builder(List.of(store.address()))
-          .readTimeout(Duration.ofMillis(300)));
+      Internals.settings(
+          OrdinalClient.builder(List.of(store.address())).readTimeout(Duration.ofMillis(300)));
   private final Replicas replicas = new Replicas(loop, hurried, 0);
   private final LeaseKeeper keeper =
       new LeaseKeeper(

@@ -297,7 +297,6 @@ class MirrorTest {
         new MirrorState(
             new MirrorScope(List.of(Key.of("node/")), Key.of("node/old/")), Duration.ZERO, false);
     assertThat(state.next().getExcludedPrefix().toStringUtf8()).isEqualTo("node/old/");
-    
   }
 
   @Test

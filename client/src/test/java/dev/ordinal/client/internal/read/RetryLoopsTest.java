@@ -77,7 +77,9 @@ class RetryLoopsTest {
     nanos = 50_000_000;
     loops.ended(reading(2).put(HOT, Value.of("v")).build(), conflict(3), 0);
 
-    assertThat(loops.takeTurn(List.of(Internals.bytes(HOT)))).extracting(Turn::getMillis).isEqualTo(200);
+    assertThat(loops.takeTurn(List.of(Internals.bytes(HOT))))
+        .extracting(Turn::getMillis)
+        .isEqualTo(200);
   }
 
   @Test
@@ -102,7 +104,9 @@ class RetryLoopsTest {
     loses(1);
     loops.ended(reading(2).put(HOT, Value.of("v")).build(), conflict(3), -3_000_000_000L);
 
-    assertThat(loops.takeTurn(List.of(Internals.bytes(HOT)))).extracting(Turn::getMillis).isEqualTo(200);
+    assertThat(loops.takeTurn(List.of(Internals.bytes(HOT))))
+        .extracting(Turn::getMillis)
+        .isEqualTo(200);
   }
 
   @Test

@@ -21,7 +21,12 @@ class RefusalCodecTest {
   private static final Key KEY = Key.of("k");
 
   private static Builder message(Kind kind) {
-    return dev.ordinal.proto.store.v1.Refusal.newBuilder().setKind(kind).setKey(ByteString.copyFromUtf8("k")).setOrder(9).setSession(4).setPresent(-2);
+    return dev.ordinal.proto.store.v1.Refusal.newBuilder()
+        .setKind(kind)
+        .setKey(ByteString.copyFromUtf8("k"))
+        .setOrder(9)
+        .setSession(4)
+        .setPresent(-2);
   }
 
   private static RefusalReason reason(Builder message) {
@@ -29,34 +34,46 @@ class RefusalCodecTest {
   }
 
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"KIND_UNSPECIFIED", "UNRECOGNIZED"})
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"KIND_UNSPECIFIED", "UNRECOGNIZED"})
   void everyKindHasAReasonAndOnlyStaleReadsAreConflicts(Kind kind) {
     Refusal refusal = RefusalCodec.refusal(message(kind).build());
 
     assertThat(refusal.reason()).isNotInstanceOf(RefusalReason.Unrecognized.class);
     assertThat(refusal.isConflict())
-        .isEqualTo(List.of(Kind.WRITE, Kind.DELETE, Kind.PHANTOM, Kind.JOURNAL_MOVED).contains(kind));
+        .isEqualTo(
+            List.of(Kind.WRITE, Kind.DELETE, Kind.PHANTOM, Kind.JOURNAL_MOVED).contains(kind));
   }
 
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"POOL_PROBLEM_UNSPECIFIED", "UNRECOGNIZED"})
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"POOL_PROBLEM_UNSPECIFIED", "UNRECOGNIZED"})
   void everyProblemOfAPoolKeepsItsName(PoolProblem problem) {
     assertThat(reason(message(Kind.POOL).setPoolProblem(problem)))
-        .isInstanceOfSatisfying(PoolRefusal.class, pool -> assertThat("POOL_" + pool.problem()).isEqualTo(problem.name()));
+        .isInstanceOfSatisfying(
+            PoolRefusal.class,
+            pool -> assertThat("POOL_" + pool.problem()).isEqualTo(problem.name()));
   }
 
   @Test
   void aReasonHasTheFieldsOfItsKind() {
-    assertThat(reason(message(Kind.WRITE))).isEqualTo(new RefusalReason.Written(KEY, OrderId.of(9), 4));
-    assertThat(reason(message(Kind.BOUND).setShortfall(3))).isEqualTo(new RefusalReason.OutOfBounds(KEY, 3, -2));
+    assertThat(reason(message(Kind.WRITE)))
+        .isEqualTo(new RefusalReason.Written(KEY, OrderId.of(9), 4));
+    assertThat(reason(message(Kind.BOUND).setShortfall(3)))
+        .isEqualTo(new RefusalReason.OutOfBounds(KEY, 3, -2));
     assertThat(reason(message(Kind.GUARD))).isEqualTo(new RefusalReason.GuardFailed(KEY));
-    assertThat(reason(message(Kind.GUARD).setShortfall(3))).isEqualTo(new RefusalReason.CounterGuardFailed(KEY, 3, -2));
-    assertThat(reason(message(Kind.PHANTOM))).isEqualTo(new RefusalReason.RangeChanged(KeyRange.all(), OrderId.of(9), 4));
+    assertThat(reason(message(Kind.GUARD).setShortfall(3)))
+        .isEqualTo(new RefusalReason.CounterGuardFailed(KEY, 3, -2));
+    assertThat(reason(message(Kind.PHANTOM)))
+        .isEqualTo(new RefusalReason.RangeChanged(KeyRange.all(), OrderId.of(9), 4));
   }
 
   @Test
   void aReasonOfANewerStoreKeepsItsExplanation() {
-    Refusal refusal = RefusalCodec.refusal(message(Kind.KIND_UNSPECIFIED).setText("k is frozen").build());
+    Refusal refusal =
+        RefusalCodec.refusal(message(Kind.KIND_UNSPECIFIED).setText("k is frozen").build());
 
     assertThat(refusal).isEqualTo(new Refusal(new RefusalReason.Unrecognized(), "k is frozen"));
   }

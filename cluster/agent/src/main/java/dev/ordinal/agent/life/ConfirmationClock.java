@@ -9,7 +9,7 @@ import java.time.Duration;
  */
 @Internal
 public final class ConfirmationClock {
-  /** The agent's clock may run faster than the manager's by one part in so many. */
+  /** The agent's clock may run faster than the manager's by one part in this many. */
   private static final long DRIFT_DIVISOR = 20;
 
   private long lastNanos;

@@ -16,7 +16,7 @@ import tools.jackson.databind.json.JsonMapper;
  * description does not tell, as a program may answer a signal with the exit code 0.
  */
 final class DockerEnding {
-  /** The engine keeps so many events, and only until it stops. */
+  /** The engine keeps this many events, and only until it stops. */
   private static final int EVENTS_KEPT = 256;
 
   /** What the engine says of a container that it has lost. */

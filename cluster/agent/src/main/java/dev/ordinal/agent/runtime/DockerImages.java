@@ -33,7 +33,7 @@ final class DockerImages {
 
   private static final Logger LOG = LoggerFactory.getLogger(DockerImages.class);
 
-  /** A pull may wait so long behind others that move. */
+  /** A pull may wait this long behind others that move. */
   private static final Duration QUEUED_MAX = Duration.ofMinutes(30);
 
   private static final String FAILURE = "CannotPullContainerError: ";

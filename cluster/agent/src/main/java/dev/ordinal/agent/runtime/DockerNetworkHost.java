@@ -26,7 +26,7 @@ record DockerNetworkHost(DockerRuntime runtime) implements NetworkHost {
   private static final String PATH = "/networks/" + NETWORK;
   private static final Duration PATIENCE = Duration.ofSeconds(15);
 
-  /** Docker names a device after so many digits of its network's ID. */
+  /** Docker names a device after this many digits of its network's ID. */
   private static final int ID_DIGITS = 12;
 
   @Override

@@ -51,7 +51,7 @@ final class Engine implements AutoCloseable {
   private static final int UNANSWERED = -1;
   private static final Duration CALL_MAX = Duration.ofMinutes(1);
 
-  /** A change gets so many times as long, which outlasts the limit of a container's start. */
+  /** A change gets this many times as long, which outlasts the limit of a container's start. */
   private static final int CHANGE_FACTOR = 4;
 
   private static final Duration ATTEMPT_MAX = Duration.ofSeconds(10);

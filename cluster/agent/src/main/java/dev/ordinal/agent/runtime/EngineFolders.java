@@ -47,7 +47,7 @@ record EngineFolders(List<Path> images, List<Path> others) {
         List.of(root));
   }
 
-  /** Why no container can be created; empty: all disks have room. */
+  /** Why no container can be created; empty: all disks have space. */
   Optional<String> impairment() {
     return Stream.concat(others.stream(), images.stream())
         .flatMap(folder -> DiskSpace.of(folder).impairment().stream())

@@ -119,7 +119,7 @@ record TaskCgroups(Kind kind, Path root, String prefix) {
     return prefix + taskId.replace("-", "");
   }
 
-  /** Makes the cgroup of all tasks, which weighs so many CPU units against other programs. */
+  /** Makes the cgroup of all tasks, which weighs this many CPU units against other programs. */
   void prepare(long shares) throws IOException, InterruptedException {
     if (kind == Kind.SYSTEMD) {
       Slices.OF_MACHINE.exemptFromShutdown(commonName());

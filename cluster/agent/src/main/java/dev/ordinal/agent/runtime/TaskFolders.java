@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /** Deletes the folders of the ended tasks of a {@link ProcessRuntime}. Thread-safe. */
 final class TaskFolders {
-  /** So many folders stay in which the task has left no file. Each costs the disk four inodes. */
+  /** This many folders stay in which the task has left no file. Each costs the disk four inodes. */
   static final int UNUSED_MAX = 10_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(TaskFolders.class);

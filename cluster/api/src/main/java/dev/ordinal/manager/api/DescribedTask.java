@@ -68,7 +68,7 @@ sealed interface DescribedTask {
       List<Tag> tags)
       implements DescribedTask {}
 
-  /** A task that waits for room, or was stopped while it waited. */
+  /** A task that waits for capacity, or was stopped while it waited. */
   record WithoutInstance(
       String taskArn,
       String clusterArn,

@@ -127,7 +127,8 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
   }
 
   /**
-   * On Amazon ECS, these requests do not fail for a lack of room. So their clients hardly retry.
+   * On Amazon ECS, these requests do not fail for a lack of capacity. So their clients hardly
+   * retry.
    */
   private static boolean mayWait(TaskTemplate tasks, Catalog seen) {
     String provider = tasks.options().capacityProviderName();

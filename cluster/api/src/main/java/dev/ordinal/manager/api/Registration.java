@@ -143,7 +143,9 @@ record Registration(ApiContext site) {
     return seen.instance(cluster, id).filter(each -> !each.isRegistered()).isPresent();
   }
 
-  /** Room for daemons takes a lease. An instance must register even if the store has none left. */
+  /**
+   * Capacity for daemons takes a lease. An instance must register even if the store has none left.
+   */
   private static String changeKeepingRoom(Function<Boolean, String> change) {
     try {
       return change.apply(true);

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ServiceConnectRequest(
     boolean enabled, @Nullable String namespace, @Nullable List<Served> services) {
-  /** A cluster has at most so many. The rest of each pool is for addresses that rest. */
+  /** A cluster has at most this many. The rest of each pool is for addresses that rest. */
   private static final int ALIASES_MAX = 1_000;
 
   private static final int NAMESPACES_MAX = 100;

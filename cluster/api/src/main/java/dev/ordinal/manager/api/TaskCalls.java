@@ -23,7 +23,7 @@ record TaskCalls(ApiContext site) {
   private static final int DESCRIBED_MAX = 100;
   private static final int TEXT_MAX = 255;
 
-  /** One page reads so much of the archive, so that no client times out. */
+  /** One page reads this much of the archive, so that no client times out. */
   private static final int SEARCHED_MAX = 100_000;
 
   private static final List<String> LAUNCH_TYPES =

@@ -25,7 +25,7 @@ public record TaskUsage(
   /** The kind of channel, at managers and agents. An agent answers for all its tasks. */
   public static final String KIND = "usage";
 
-  /** So many IDs fit into one request. */
+  /** This many IDs fit into one request. */
   public static final int TASKS_MAX = 1_000;
 
   /** How long a manager waits for its agents. */

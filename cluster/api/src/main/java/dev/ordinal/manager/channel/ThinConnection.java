@@ -1,6 +1,6 @@
 package dev.ordinal.manager.channel;
 
-import dev.ordinal.client.tls.SocketTls;
+import dev.ordinal.client.internal.tls.SocketTls;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.manager.program.Signer;
 import java.io.IOException;

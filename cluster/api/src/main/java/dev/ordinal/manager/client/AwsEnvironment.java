@@ -1,10 +1,10 @@
 package dev.ordinal.manager.client;
 
-import dev.ordinal.client.tls.HttpTls;
+import dev.ordinal.client.internal.tls.HttpTls;
 import dev.ordinal.client.tls.TlsSettings;
+import dev.ordinal.common.TextFile;
 import dev.ordinal.manager.program.Signer;
 import dev.ordinal.terminal.Complaint;
-import dev.ordinal.terminal.TextFile;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -246,7 +246,7 @@ public final class ServiceNames {
     try {
       return Name.fromString(label, name);
     } catch (TextParseException tooLong) {
-      throw new IllegalStateException("the domain leaves room for every name", tooLong);
+      throw new IllegalStateException("the domain leaves space for every name", tooLong);
     }
   }
 }

@@ -26,7 +26,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Says what reservations, preemption and quarantines mean for something that lacks room. */
+/** Says what reservations, preemption and quarantines mean for something that lacks capacity. */
 public record ReservationFindings(Catalog catalog, String cluster) {
   /** {@code cluster instances} shows the others. */
   private static final int QUARANTINES_MAX = 3;
@@ -60,7 +60,7 @@ public record ReservationFindings(Catalog catalog, String cluster) {
             new PreemptionRequest(service.group(), tasks, 1, false, Where.BEST, _ -> true));
   }
 
-  /** Adds nothing unless tasks lack room, are at a ceiling, or keep failing. */
+  /** Adds nothing unless tasks lack capacity, are at a ceiling, or keep failing. */
   private Diagnosis addTo(
       Diagnosis found,
       String owner,
@@ -121,7 +121,7 @@ public record ReservationFindings(Catalog catalog, String cluster) {
             .distinct()
             .toList();
     if (!others.isEmpty()) {
-      sentences.add("Room is reserved for %s.".formatted(Phrases.some(others)));
+      sentences.add("Capacity is reserved for %s.".formatted(Phrases.some(others)));
     }
     return new Diagnosis(found.cause(), sentences, found.output());
   }
@@ -138,7 +138,7 @@ public record ReservationFindings(Catalog catalog, String cluster) {
   private List<String> withoutVictims(
       List<Reservation> own, Function<Objections, List<Objection>> rules) {
     if (own.stream().anyMatch(each -> each.purpose() == Reservation.Purpose.PREEMPTION)) {
-      return List.of("It has reserved the room of tasks that are stopping.");
+      return List.of("It has reserved the capacity of stopping tasks.");
     }
     List<String> sentences = new ArrayList<>();
     if (own.stream().anyMatch(Reservation::waits)) {

@@ -80,7 +80,7 @@ public record ShareReport(
       int tasks) {}
 
   /**
-   * A victim, and who took its room.
+   * A victim, and who took its capacity.
    *
    * @param at when it was told to stop
    * @param task its ID

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param shortId names only this task; it is the whole ID where two begin alike
  * @param status {@code PENDING}, {@code RUNNING}, {@code STOPPING} or {@code STOPPED}
- * @param instance empty if it has none. A pending task then waits for room
+ * @param instance empty if it has none. A pending task then waits for capacity
  * @param cpu the units that it reserves
  * @param memory MiB, likewise
  * @param note the ports of a live task, or why a task has stopped

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 
 /** Diagnoses the tasks of {@code RunTask} that have no instance. */
 final class UnplacedTasks {
-  /** The diagnosis of the queue explains so many tasks. */
+  /** The diagnosis of the queue explains this many tasks. */
   private static final int EXPLAINED_MAX = 3;
 
   private final Catalog catalog;
@@ -59,7 +59,8 @@ final class UnplacedTasks {
         .reduce(Diagnosis::and)
         .map(first ->
             first.after(
-                "RunTask has %s waiting for room.".formatted(Phrases.count(tasks.size(), "task"))))
+                "RunTask has %s waiting for capacity."
+                    .formatted(Phrases.count(tasks.size(), "task"))))
         .orElse(Diagnosis.of(Diagnosis.Cause.OK, "No task of RunTask waits."));
   }
 
@@ -67,7 +68,7 @@ final class UnplacedTasks {
     String name = "Task " + Phrases.shortId(id);
     RequestQueue.Wait wait = forecast.get().get(id);
     if (wait == null) {
-      return Diagnosis.of(Diagnosis.Cause.STARTING, name + " has room, and is about to start.");
+      return Diagnosis.of(Diagnosis.Cause.STARTING, name + " fits, and is about to start.");
     }
     return new ReservationFindings(catalog, cluster)
         .diagnose(

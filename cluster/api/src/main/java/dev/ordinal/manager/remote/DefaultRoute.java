@@ -1,7 +1,7 @@
 package dev.ordinal.manager.remote;
 
 import com.google.common.net.HostAndPort;
-import dev.ordinal.client.tls.HttpTls;
+import dev.ordinal.client.internal.tls.HttpTls;
 import dev.ordinal.manager.client.AwsEnvironment;
 import dev.ordinal.terminal.StoreOptions;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.ordinal.manager.remote;
 
-import dev.ordinal.client.tls.TlsWarmUp;
+import dev.ordinal.client.internal.tls.TlsWarmUp;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Arrays;
 import java.util.OptionalInt;

@@ -59,7 +59,7 @@ final class CallPhases {
 
   /**
    * Mixes all strategies, from one client and then from all, so that no row runs code that is new
-   * to the JIT compilers. Its tasks keep running, and use at most half of the spare room.
+   * to the JIT compilers. Its tasks keep running, and use at most half of the spare capacity.
    */
   private void warmUp() throws InterruptedException {
     if (isWarm) {

@@ -74,7 +74,7 @@ final class SchedulerPhases {
     say.accept(meter.forEach(tasks));
   }
 
-  /** Its tasks keep running, and use at most half of the spare room. */
+  /** Its tasks keep running, and use at most half of the spare capacity. */
   private void warmUp() throws InterruptedException {
     long end = System.nanoTime() + plan.warmUp().toNanos();
     long room = isWarm ? 0 : plan.spareRoom() / 2;

@@ -84,7 +84,7 @@ final class Backfill<T> {
       for (Change change : record.changes()) {
         Key key = change.key();
         Row row = change.row();
- Row old = row == null ? current.remove(key) : current.put(key, row);
+        Row old = row == null ? current.remove(key) : current.put(key, row);
         replaced.put(key, Optional.ofNullable(old));
       }
       all.add(replaced);

@@ -41,7 +41,7 @@ public final class HistoryIndex<T> {
 
   private static final int CACHED_ROW_BYTES = 300;
 
-  /** A full index is freed in so many steps, because the mirror and all readers wait for each. */
+  /** A full index is freed in this many steps, because the mirror and all readers wait for each. */
   private static final int TRIM_STEPS = 100;
 
   private static final KeyRange INDEXED = KeyRange.prefix(Keys.ROOT);

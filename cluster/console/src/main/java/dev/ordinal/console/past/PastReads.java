@@ -57,7 +57,12 @@ final class PastReads {
 
   static void records(
       OrdinalClient client, OrderId after, OrderId through, Consumer<JournalRecord> reader) {
-    client.admin().read(new JournalRange(after, through, List.of(Keys.ROOT)), PATIENCE, record -> reader.accept(mirrored(record)));
+    client
+        .admin()
+        .read(
+            new JournalRange(after, through, List.of(Keys.ROOT)),
+            PATIENCE,
+            record -> reader.accept(mirrored(record)));
   }
 
   private static JournalRecord mirrored(JournalRecord record) {

@@ -40,7 +40,7 @@ record UndoRecord<T>(
   private static final int BYTES_A_PLACED_TASK = 12;
   private static final int BYTES_A_PORT = 30;
 
-  /** A parsed record of an instance takes so many times the size of its JSON. */
+  /** A parsed record of an instance takes this many times the size of its JSON. */
   private static final int PARSED_FACTOR = 4;
 
   private static final Interner<Keys.InstanceName> INSTANCES = Interners.newWeakInterner();

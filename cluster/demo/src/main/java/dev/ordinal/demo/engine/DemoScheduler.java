@@ -54,7 +54,7 @@ import java.util.SplittableRandom;
 
 /** Gives tasks to the engine, and counts what becomes of them. For one thread at a time. */
 final class DemoScheduler implements RoundListener {
-  /** So many rounds in a row may fail without placing a task. */
+  /** This many rounds in a row may fail without placing a task. */
   private static final int OUTAGES_MAX = 10;
 
   /** With two transactions, a scheduler plans one while the store commits the other. */
@@ -109,7 +109,8 @@ final class DemoScheduler implements RoundListener {
    */
   boolean place() {
     int before = open.size();
-    // A launch in flight may hold room that it does not get. So the last round must send nothing.
+    // A launch in flight may hold capacity that it does not get. So the last round must send
+    // nothing.
     do {
       hasSent = false;
       Catalog _ = store.currentAtStart();
@@ -151,7 +152,7 @@ final class DemoScheduler implements RoundListener {
                 .map(Kind::of)
                 .sorted(Comparator.comparingInt(Kind::precedence).reversed())
                 .toList());
-    // A task may have found other room than that which was reserved for it.
+    // A task may have found other capacity than that which was reserved for it.
     Set<String> served =
         new LinkedHashSet<>(preemption.reservations().owners(settings.name() + "/"));
     waiting.elementSet().forEach(kind -> served.remove(owner(kind)));

@@ -49,7 +49,7 @@ public final class StoreCheck {
   /**
    * Describes what is wrong. The result is empty if the store has exactly the acknowledged
    * placements, no node is overbooked, every counter matches the tasks, and no task waits for the
-   * room of a lower class.
+   * capacity of a lower class.
    *
    * @param rows all rows at one order ID
    * @param acknowledged without those that were preempted

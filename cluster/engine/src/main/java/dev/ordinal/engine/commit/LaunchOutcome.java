@@ -78,16 +78,23 @@ final class LaunchOutcome {
           && !launches(index).isEmpty()
           && !isOfPremise(refusal)) {
         Conflict conflict = conflict(refusal);
-        long order = refusal.reason() instanceof RefusalReason.Conflict lost ? lost.order().value() : validatedAt;
+        long order =
+            refusal.reason() instanceof RefusalReason.Conflict lost
+                ? lost.order().value()
+                : validatedAt;
         refused.add(new LaunchTally.Refused(culprit(launches(index), refusal).task(), conflict));
-        losses.add(new SchedulerFigures.Loss(refusal.key().map(Key::text).orElse(""), conflict, order));
+        losses.add(
+            new SchedulerFigures.Loss(refusal.key().map(Key::text).orElse(""), conflict, order));
       }
     }
   }
 
   /** A conflict on a scheduler's own rows does not count as a conflict about an instance. */
   private static boolean isOfPremise(Refusal refusal) {
-    Key key = refusal.reason() instanceof RefusalReason.RangeChanged changed ? changed.range().start() : refusal.key().orElse(null);
+    Key key =
+        refusal.reason() instanceof RefusalReason.RangeChanged changed
+            ? changed.range().start()
+            : refusal.key().orElse(null);
     return refusal.isConflict() && key != null && !Keys.INSTANCES.has(key) && !Keys.PLACED.has(key);
   }
 
@@ -111,7 +118,8 @@ final class LaunchOutcome {
       case RefusalReason.RangeChanged _ -> Conflict.TASKS;
       case RefusalReason.NotACounter _ -> Conflict.INSTANCE;
       case RefusalReason.GuardFailed _, RefusalReason.CounterGuardFailed _ -> guarded(key);
-      case RefusalReason.Written _, RefusalReason.Deleted _ -> isOfInstance(key) ? Conflict.INSTANCE : Conflict.OTHER;
+      case RefusalReason.Written _, RefusalReason.Deleted _ ->
+          isOfInstance(key) ? Conflict.INSTANCE : Conflict.OTHER;
       default -> Conflict.OTHER;
     };
   }

@@ -100,7 +100,7 @@ record ReservationGuards(Catalog seen, List<Reservation> used) {
     }
     Free left =
         respected.get().reservations.leftFor(instance, each -> each.owner().equals(owner())).free();
-    // The room of a task that has ended is in the counters, and must not count twice.
+    // The capacity of a task that has ended is in the counters, and must not count twice.
     respected
         .get()
         .backfill

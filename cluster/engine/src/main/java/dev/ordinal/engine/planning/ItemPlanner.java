@@ -55,13 +55,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Chooses the instances for the tasks of one work item, and encodes the item. For one thread. */
 public final class ItemPlanner {
-  /** After so many refusals, starting a task matters more than packing it tightly. */
+  /** After this many refusals, starting a task matters more than packing it tightly. */
   private static final int SPARING_ATTEMPTS = 20;
 
-  /** An instance with room for fewer such tasks may be full when the launch arrives. */
+  /** An instance with capacity for fewer such tasks may be full when the launch arrives. */
   private static final int AMPLE_TASKS = 4;
 
-  /** The cache of needs holds at most so many definitions. */
+  /** The cache of needs holds at most this many definitions. */
   private static final int DEFINITIONS_MAX = 4_096;
 
   private final String cluster;
@@ -126,8 +126,8 @@ public final class ItemPlanner {
   }
 
   /**
-   * Plans an item in five steps: it checks the premises, checks the quota, leaves room to rivals,
-   * chooses an instance for each task, and encodes the writes.
+   * Plans an item in five steps: it checks the premises, checks the quota, leaves capacity to
+   * rivals, chooses an instance for each task, and encodes the writes.
    *
    * @param attempts how often the item was refused
    * @param assumed the cluster, with the launches in flight

@@ -167,7 +167,7 @@ final class CatalogSnapshot implements ClusterSnapshot {
                         .map(rules -> new Restart(Needs.of(task, definition), rules))));
   }
 
-  /** A team protects its tasks only from its own service, or it could keep borrowed room. */
+  /** A team protects its tasks only from its own service, or it could keep borrowed capacity. */
   @Override
   public boolean isProtected(Allocation task) {
     return seen.protection(cluster, task.id(), now).isPresent()

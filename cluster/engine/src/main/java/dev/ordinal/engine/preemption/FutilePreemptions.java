@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /**
  * Remembers the owners that have preempted without getting a task, which no row shows. Others have
- * taken over their room, or their own choice has turned away from it. For one thread.
+ * taken over their capacity, or their own choice has turned away from it. For one thread.
  */
 final class FutilePreemptions {
 
@@ -45,7 +45,7 @@ final class FutilePreemptions {
     return known != null && millis < known.pausedUntilMillis;
   }
 
-  /** Returns whether the owner has lost the room of its victims without starting a task. */
+  /** Returns whether the owner has lost the capacity of its victims without starting a task. */
   boolean hasLostRoom(PreemptionRequest request, Catalog seen) {
     Owner known = owners.get(request.owner());
     if (known == null) {

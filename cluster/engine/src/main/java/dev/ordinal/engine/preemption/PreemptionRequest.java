@@ -26,7 +26,8 @@ import java.util.function.Predicate;
 /**
  * Asks for resources for equal tasks that fit nowhere.
  *
- * @param owner the name under which their items {@linkplain WorkItem#usingReservation use} the room
+ * @param owner the name under which their items {@linkplain WorkItem#usingReservation use} the
+ *     capacity
  * @param count all that the owner lacks, including those that have a reservation
  * @param together whether they start all or none
  * @param where {@link Where.On} names one instance for each task here

@@ -1,4 +1,4 @@
-/** The queue of the tasks of {@code RunTask} that wait for room. */
+/** The queue of the tasks of {@code RunTask} that wait for capacity. */
 @Internal
 @NullMarked
 package dev.ordinal.engine.provisioning;

@@ -39,10 +39,12 @@ import org.jspecify.annotations.Nullable;
  * its passes. For one thread.
  */
 public final class Dispatcher {
-  /** A pass starts about so many tasks. Then new work and other clusters get their turn. */
+  /** A pass starts about this many tasks. Then new work and other clusters get their turn. */
   public static final int STARTS_MAX = 1_000;
 
-  /** A policy reserves or preempts for at most so many starts of each rank and share at a time. */
+  /**
+   * A policy reserves or preempts for at most this many starts of each rank and share at a time.
+   */
   private static final int REQUESTS_MAX = 100;
 
   private final ClusterStore store;
@@ -79,7 +81,8 @@ public final class Dispatcher {
     /**
      * Returns when the catalog shows the outcome.
      *
-     * @param isFixed whether a task must wait if its place is taken, as other room may be a rival's
+     * @param isFixed whether a task must wait if its place is taken, as other capacity may be a
+     *     rival's
      */
     void start(List<Turn> turns, boolean isFixed);
   }
@@ -167,8 +170,8 @@ public final class Dispatcher {
   }
 
   /**
-   * Other work leaves a reservation's room free until the catalog shows that it is used. On such an
-   * instance the store would refuse it, so it waits for the commit of the holders.
+   * Other work leaves a reservation's capacity free until the catalog shows that it is used. On
+   * such an instance the store would refuse it, so it waits for the commit of the holders.
    */
   private void start(List<Turn> turns, Starter starter, boolean isFixed) {
     if (turns.isEmpty()) {

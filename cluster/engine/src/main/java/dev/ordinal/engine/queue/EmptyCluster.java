@@ -92,7 +92,7 @@ public final class EmptyCluster {
         Collections.emptySortedMap());
   }
 
-  /** Says why so many tasks do not fit at once. Empty if they do, or if there is no instance. */
+  /** Says why this many tasks do not fit at once. Empty if they do, or if there is no instance. */
   public Optional<WaitReason> whyNot(Need need, Rules rules, int together) {
     return instances().isEmpty()
         ? Optional.empty()

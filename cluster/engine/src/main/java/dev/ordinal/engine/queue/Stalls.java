@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects the schedulers that do not take the room which is left to them. Such a scheduler hangs,
- * or sees an old state. A dead one loses its head with its lease. Thread-safe.
+ * Detects the schedulers that do not take the capacity which is left to them. Such a scheduler
+ * hangs, or sees an old state. A dead one loses its head with its lease. Thread-safe.
  */
 final class Stalls {
   private static final Logger LOG = LoggerFactory.getLogger(Stalls.class);

@@ -26,7 +26,7 @@ record Standstill(long order, long backlogVersion, long untilMillis, long nanos)
 
   /**
    * Returns the {@link #untilMillis} of a pass. If all work stands behind one reservation that
-   * lends no room, nothing happens before that tries to move.
+   * lends no capacity, nothing happens before that tries to move.
    */
   static long until(QueueSpec queue, ClusterView view, List<Turn> turns) {
     long now = view.now().millis();

@@ -115,7 +115,7 @@ public final class ChargeCheck {
         : Optional.of("its instance has no room for it; the counters there were too high");
   }
 
-  /** Returns the counters that offer more room than the instance has. */
+  /** Returns the counters that offer more capacity than the instance has. */
   private List<Key> tooHigh(String cluster, String instance) {
     Resources free =
         Resources.of(seen.instance(cluster, instance).orElseThrow())

@@ -21,7 +21,7 @@ import java.util.Optional;
  * rows have lost their charge.
  */
 public record LateCharges(ClusterStore store, String cluster) {
-  /** One transaction charges at most so many tasks. */
+  /** One transaction charges at most this many tasks. */
   private static final int TASKS_MAX = 200;
 
   private static final int ATTEMPTS_MAX = 30;

@@ -26,12 +26,12 @@ import org.slf4j.LoggerFactory;
 public record CounterRepair(ClusterStore store, String cluster) {
   private static final Logger LOG = LoggerFactory.getLogger(CounterRepair.class);
 
-  /** One transaction makes at most so many corrections. */
+  /** One transaction makes at most this many corrections. */
   private static final int CORRECTIONS_MAX = 500;
 
   private static final int ROUNDS_MAX = 100;
 
-  /** The repair gives up after so many rounds in which the store accepted nothing. */
+  /** The repair gives up after this many rounds in which the store accepted nothing. */
   private static final int REFUSALS_MAX = 5;
 
   /** This is the row of {@link Keys#REPAIRS}. */

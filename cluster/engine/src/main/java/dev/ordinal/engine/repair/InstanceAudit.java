@@ -41,7 +41,7 @@ public final class InstanceAudit {
   /** Returns the discrepancies of the instance. Call it only once. */
   List<Discrepancy> discrepancies(ContainerInstance instance) {
     checkTaskList();
-    // The room of an unreadable task is unknown, and must not be given away.
+    // The capacity of an unreadable task is unknown, and must not be given away.
     if (found.stream().allMatch(each -> each.correction() != null)) {
       checkRoom(instance);
       checkDevices();

@@ -5,7 +5,8 @@ package dev.ordinal.engine.work;
  *
  * @param batch the most tasks in a transaction. A larger item gets a transaction of its own, and an
  *     item without tasks counts as one task
- * @param alternatives the most instances that a task names; the store takes the first that has room
+ * @param alternatives the most instances that a task names; the store takes the first that has
+ *     capacity
  * @param inFlight the most transactions whose outcome the local copy does not show yet
  * @param attemptsMax how often an item is sent at most
  * @param allOrNone whether one refused item refuses its whole transaction

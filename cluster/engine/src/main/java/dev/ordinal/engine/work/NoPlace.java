@@ -25,7 +25,7 @@ public record NoPlace(
     this(task, need, instances, null);
   }
 
-  /** Returns whether the task would fit, but other work is about to take the room. */
+  /** Returns whether the task would fit, but other work is about to take the capacity. */
   public boolean isBehindRival() {
     return refusal instanceof WaitReason.Behind;
   }

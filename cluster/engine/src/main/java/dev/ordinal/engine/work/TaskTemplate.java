@@ -187,7 +187,7 @@ public record TaskTemplate(
         options.tags());
   }
 
-  /** Returns the task with this ID as it waits for room. */
+  /** Returns the task with this ID as it waits for capacity. */
   public Task unplaced(String id, Occasion occasion) {
     return task(id, null, Needs.of(definition), occasion);
   }
@@ -257,7 +257,7 @@ public record TaskTemplate(
     return Overruns.endMillis(launch, limits(options, entitlement, TaskLimits.NONE), definition);
   }
 
-  /** Returns the shape of so many such tasks that start together. */
+  /** Returns the shape of this many such tasks that start together. */
   public Shape shape(Where where, int together) {
     return new Shape(
         entitlement,

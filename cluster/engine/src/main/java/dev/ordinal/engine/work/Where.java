@@ -61,7 +61,7 @@ public sealed interface Where {
    * that need one value of an attribute are then all placed again.
    *
    * @param isFixed whether the item waits instead, because its tasks were told this instance, or
-   *     other room may be a rival's
+   *     other capacity may be a rival's
    */
   record Planned(String instance, boolean isFixed) implements Where {
     public Planned(String instance) {

@@ -40,9 +40,10 @@ public record LivenessAudit(long order, List<Task> tasks) {
   }
 
   /**
-   * W5: the guarantee has no room for another task of the share.
+   * W5: the guarantee has no capacity for another task of the share.
    *
-   * @param waiting the size of a task of the share that waits, and that borrowed room could hold
+   * @param waiting the size of a task of the share that waits, and that borrowed capacity could
+   *     hold
    * @param size gives what a running task uses
    */
   public List<RuleViolation> checkGuarantee(

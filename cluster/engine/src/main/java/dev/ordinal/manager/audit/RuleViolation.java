@@ -28,7 +28,7 @@ public record RuleViolation(long order, Kind kind, String detail) {
     PARTED,
     /** A GPU is overbooked, its row is wrong, or a task got other GPUs than it needs. */
     GPU,
-    /** W1: a task took room that is reserved for a higher rank. */
+    /** W1: a task took capacity that is reserved for a higher rank. */
     RESERVED,
     /** W2: a successor was started beside its victim. */
     SUCCESSOR,

@@ -109,7 +109,7 @@ final class SharingAudit {
     }
   }
 
-  /** Room that a task has kept, or freed by preemption, is not owed to those that only wait. */
+  /** Capacity that a task has kept, or freed by preemption, is not owed to those that only wait. */
   private void checkReserved(
       String place, Task task, Demand demand, List<Reservation> own, Findings found) {
     boolean hasOwnRoom = own.stream().anyMatch(each -> !each.waits());
@@ -124,7 +124,7 @@ final class SharingAudit {
     if (!slots.isEmpty() && !ledger.machine(place).leaves(slots, demand, coming(place, higher))) {
       found.add(
           RuleViolation.Kind.RESERVED,
-          "task %s of %s took room on %s that is reserved for %s",
+          "task %s of %s took capacity on %s that is reserved for %s",
           task.id(),
           task.group(),
           place,

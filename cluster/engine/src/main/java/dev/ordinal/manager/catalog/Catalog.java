@@ -160,7 +160,7 @@ public class Catalog {
     return List.copyOf(fleet(cluster).instances());
   }
 
-  /** The same, indexed. In both, reserved room counts as taken, except a policy's own. */
+  /** The same, indexed. In both, reserved capacity counts as taken, except a policy's own. */
   @Internal
   public Fleet fleet(String cluster) {
     return Fleet.of(

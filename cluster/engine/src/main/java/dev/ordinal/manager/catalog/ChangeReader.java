@@ -76,13 +76,9 @@ final class ChangeReader implements Subscription.Handler {
     for (Change change : record.changes()) {
       Row row = change.row();
       if (row != null && Keys.isTask(change.key())) {
-        documents
-            .tryRead(row, Task.class)
-            .ifPresent(tasks::add);
+        documents.tryRead(row, Task.class).ifPresent(tasks::add);
       } else if (row != null && UnplacedRows.has(change.key())) {
-        documents
-            .tryRead(row, UnplacedTask.class)
-            .ifPresent(found -> unplaced.add(found.task()));
+        documents.tryRead(row, UnplacedTask.class).ifPresent(found -> unplaced.add(found.task()));
       }
     }
     return new Changed(

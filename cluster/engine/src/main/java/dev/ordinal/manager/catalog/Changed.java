@@ -12,7 +12,7 @@ import java.util.List;
  * @param tasks as they are after it, by cluster and ID
  * @param instances likewise, without deleted ones
  * @param services likewise, with their state before it
- * @param unplaced the tasks that wait for room, or have stopped without an instance
+ * @param unplaced the tasks that wait for capacity, or have stopped without an instance
  */
 @Internal
 public record Changed(

@@ -17,7 +17,7 @@ import org.pcollections.TreePMap;
  *
  * @param instances by ID, including deregistered ones
  * @param unavailable those of them that may get no tasks
- * @param fleet the registered ones, ready for planning; reserved room counts as taken
+ * @param fleet the registered ones, ready for planning; reserved capacity counts as taken
  * @param groups by name; none is empty
  */
 record ClusterIndex(

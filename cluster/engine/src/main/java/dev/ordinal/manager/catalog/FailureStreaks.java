@@ -17,7 +17,7 @@ final class FailureStreaks {
 
   static final FailureStreaks NONE = new FailureStreaks(TreePMap.empty());
 
-  /** Work keeps failing once it has failed so many times, one after the other. */
+  /** Work keeps failing once it has failed this many times, one after the other. */
   private static final int ROUNDS_MIN = 3;
 
   private static final int ROUNDS_MAX = 8;

@@ -82,16 +82,16 @@ public final class GroupView implements TransactionView {
 
   @Override
   public TransactionView operation(Operation operation) {
- operations++;
- valueBytes += operation instanceof Operation.Put put ? put.value().size() : 0;
- group.operation(operation);
- return this;
+    operations++;
+    valueBytes += operation instanceof Operation.Put put ? put.value().size() : 0;
+    group.operation(operation);
+    return this;
   }
 
   @Override
   public TransactionView require(Guard guard) {
- group.require(guard);
- return this;
+    group.require(guard);
+    return this;
   }
 
   @Override

@@ -111,7 +111,7 @@ final class IndexUpdate {
     }
   }
 
-  /** Any change but a renewal can give room to somebody, so the instances count as freed. */
+  /** Any change but a renewal can give capacity to somebody, so the instances count as freed. */
   private void reservation(String cluster, Key key) {
     others.add(key);
     Function<Row, Optional<Reservation>> read =

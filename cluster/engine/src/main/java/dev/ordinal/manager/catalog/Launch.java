@@ -13,7 +13,8 @@ import java.util.List;
 /**
  * A new task and the instances that a scheduler chose for it.
  *
- * @param places the task on each of them, the best first; the store takes the first that has room
+ * @param places the task on each of them, the best first; the store takes the first that has
+ *     capacity
  * @param isAlone whether no other task of its group may run on the instance
  * @param looksAtTasks whether the choice depends on all tasks of these instances
  * @param tags of the task

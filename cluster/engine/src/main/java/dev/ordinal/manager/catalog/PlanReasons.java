@@ -18,7 +18,7 @@ public final class PlanReasons implements AutoCloseable {
   /** Stands for the name of each job without a reason of its own. */
   public static final String OTHERS = "";
 
-  /** The row has the first reasons, up to so many characters. */
+  /** The row has the first reasons, up to this many characters. */
   private static final int CHARACTERS_MAX = 50_000;
 
   /** The least time between two writes, as each reaches everybody who follows the clusters. */

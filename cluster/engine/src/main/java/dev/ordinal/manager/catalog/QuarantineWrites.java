@@ -22,7 +22,7 @@ public final class QuarantineWrites {
 
   /**
    * Counts the start of a task, or its failure, in the transaction that stores it. So no scheduler
-   * sees the free room of a broken instance before its quarantine.
+   * sees the free capacity of a broken instance before its quarantine.
    *
    * @param seen saves nearly all updates a read of the instance's row
    * @return whether the update depends on the quarantines of its instance

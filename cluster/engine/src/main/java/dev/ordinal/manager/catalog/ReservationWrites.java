@@ -19,7 +19,7 @@ import java.util.List;
 public final class ReservationWrites {
   private static final Tenure TENURE = Tenure.limited(Reservation.LIFETIME);
 
-  /** One transaction deletes at most so many reservations. */
+  /** One transaction deletes at most this many reservations. */
   private static final int DELETIONS_MAX = 500;
 
   private ReservationWrites() {}

@@ -57,7 +57,7 @@ public final class ServiceRecords {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** How a service stands that has so many tasks, with lost ones but without stopping ones. */
+  /** How a service stands that has this many tasks, with lost ones but without stopping ones. */
   public static ServiceStanding standing(
       Catalog catalog, Service service, int running, int pending) {
     String cluster = service.clusterName();

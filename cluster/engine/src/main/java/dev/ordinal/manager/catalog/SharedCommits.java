@@ -35,7 +35,7 @@ import java.util.function.Function;
 @Internal
 public final class SharedCommits {
   /**
-   * After concurrent requests, the next commit waits so long for as many. A lone one never waits.
+   * After concurrent requests, the next commit waits this long for as many. A lone one never waits.
    */
   private static final Duration GATHERING_MAX = Duration.ofMillis(15);
 

@@ -30,7 +30,8 @@ public final class StoreErrors {
   /** Whether the store, or this identity's share of it, has no lease left. */
   public static boolean lacksLease(Outcome outcome) {
     return outcome instanceof Outcome.Refused refused
-        ? refused.refusals().stream().anyMatch(each -> each.reason() instanceof RefusalReason.LeaseFull)
+        ? refused.refusals().stream()
+            .anyMatch(each -> each.reason() instanceof RefusalReason.LeaseFull)
         : outcome instanceof Outcome.NotAccepted(_, String why) && NO_LEASE.matcher(why).find();
   }
 
@@ -54,7 +55,8 @@ public final class StoreErrors {
   }
 
   private static boolean isAtLimit(Outcome.Refused refused) {
-    return refused.refusals().stream().anyMatch(each -> each.reason() instanceof RefusalReason.OutOfBounds);
+    return refused.refusals().stream()
+        .anyMatch(each -> each.reason() instanceof RefusalReason.OutOfBounds);
   }
 
   static EcsException failed(OrdinalException failure) {

@@ -29,7 +29,7 @@ public final class TaskEnds {
             .orElse(Overruns.NEVER);
   }
 
-  /** Returns the room that these reservations of a cluster lend. */
+  /** Returns the capacity that these reservations of a cluster lend. */
   public static Backfill backfill(Catalog seen, String cluster, Reservations reservations) {
     return new Backfill(
         reservations,

@@ -71,7 +71,7 @@ public final class TaskUpdates {
     /** Whether a counter has refused it before. */
     boolean wasRefused;
 
-    /** Whether its last attempt has reserved the task's room, which takes a lease. */
+    /** Whether its last attempt has reserved the task's capacity, which takes a lease. */
     boolean keepsRoom;
 
     boolean mayKeepRoom = true;
@@ -204,7 +204,7 @@ public final class TaskUpdates {
                     ? task.containerInstanceArn()
                     : null;
             int plain = writes.operations();
-            // The room of a victim is promised, even if it turns out to have ended by itself.
+            // The capacity of a victim is promised, even if it turns out to have ended by itself.
             if (update.mayKeepRoom && !update.wasRefused && !task.progress().wasPreempted()) {
               EngineForwards.ENGINE.reserveForReplacement(seen, draft, task, next);
             }

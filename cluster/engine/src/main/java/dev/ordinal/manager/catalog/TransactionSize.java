@@ -25,7 +25,7 @@ public record TransactionSize(int groups, int ranges, int parts, long bytes) {
   /** The tags, lengths and numbers of one part. */
   private static final int PART_BYTES = 48;
 
-  /** Leaves room for labels and the session. */
+  /** Leaves space for labels and the session. */
   private static final int BYTES_MAX = Transaction.BYTES_MAX - 4_096;
 
   public static TransactionSize of(Group group) {

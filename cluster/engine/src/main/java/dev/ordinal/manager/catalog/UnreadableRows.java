@@ -24,7 +24,7 @@ import tools.jackson.databind.exc.MismatchedInputException;
 public final class UnreadableRows {
   private static final Logger LOG = LoggerFactory.getLogger(UnreadableRows.class);
 
-  /** Beyond so many rows, some are logged again. */
+  /** Beyond this many rows, some are logged again. */
   private static final int REMEMBERED_MAX = 100_000;
 
   private static final int PROBLEM_LENGTH_MAX = 300;

@@ -2,7 +2,6 @@ package dev.ordinal.manager.history;
 
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
-import dev.ordinal.client.admin.ReplicaStatus;
 import dev.ordinal.client.admin.StoreSpace;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Draft;
@@ -53,7 +52,7 @@ public record ArchiveLimit(long bytes) {
 
   private static Optional<StoreSpace> space(OrdinalClient client, String address) {
     try {
-      return client.health(address).map(ReplicaStatus::space);
+      return Optional.of(client.admin().status(address).space());
     } catch (OrdinalException down) {
       return Optional.empty();
     }

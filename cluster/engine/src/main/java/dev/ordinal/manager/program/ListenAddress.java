@@ -1,6 +1,6 @@
 package dev.ordinal.manager.program;
 
-import dev.ordinal.client.tls.HttpTls;
+import dev.ordinal.client.internal.tls.HttpTls;
 import dev.ordinal.terminal.HostPortConverter;
 import java.net.InetSocketAddress;
 import picocli.CommandLine.ITypeConverter;

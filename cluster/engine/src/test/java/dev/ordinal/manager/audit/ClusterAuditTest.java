@@ -128,8 +128,7 @@ class ClusterAuditTest {
   /** One transaction with all that was written since the last. */
   private List<RuleViolation> commit() {
     List<Change> changes = new ArrayList<>();
-    next.forEach(
-        (key, content) -> changes.add(change(Key.of("ecs/" + key), content)));
+    next.forEach((key, content) -> changes.add(change(Key.of("ecs/" + key), content)));
     next.clear();
     order++;
     return audit.after(
@@ -137,7 +136,10 @@ class ClusterAuditTest {
             OrderId.of(order),
             new JournalRecord.Author(order, 0, 0),
             Map.of(),
-            changes, Value.of(""), Optional.empty(), Optional.empty()));
+            changes,
+            Value.of(""),
+            Optional.empty(),
+            Optional.empty()));
   }
 
   private void assertBroken(Kind kind) {
@@ -329,6 +331,7 @@ class ClusterAuditTest {
   }
 
   private Change change(Key key, @Nullable Content content) {
- return new Change(key, content == null ? null : Row.of(key, content, OrderId.of(order + 1)), OrderId.NONE);
- }
+    return new Change(
+        key, content == null ? null : Row.of(key, content, OrderId.of(order + 1)), OrderId.NONE);
+  }
 }

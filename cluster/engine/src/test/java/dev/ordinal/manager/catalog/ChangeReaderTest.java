@@ -53,6 +53,11 @@ class ChangeReaderTest {
         OrderId.of(order),
         new JournalRecord.Author(order, 0, 0),
         Map.of(),
-        List.of(new Change(Key.of(key), Row.of(Key.of(key), Value.of("{}"), OrderId.of(order)), OrderId.NONE)), Value.of(""), Optional.empty(), Optional.empty());
+        List.of(
+            new Change(
+                Key.of(key), Row.of(Key.of(key), Value.of("{}"), OrderId.of(order)), OrderId.NONE)),
+        Value.of(""),
+        Optional.empty(),
+        Optional.empty());
   }
 }

@@ -2,7 +2,7 @@ package dev.ordinal.manager.agents;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.ordinal.client.tls.HttpTls;
+import dev.ordinal.client.internal.tls.HttpTls;
 import dev.ordinal.common.Mutex;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.ManagerRow;

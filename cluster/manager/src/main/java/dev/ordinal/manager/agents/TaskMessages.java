@@ -47,7 +47,7 @@ record TaskMessages(
 
   /**
    * The message for {@code task}. A task that lacks a secret to start, its definition, or a part of
-   * its room, is stopped.
+   * its capacity, is stopped.
    *
    * @return empty if the task is left to a later payload
    * @throws OrdinalException if a secret cannot be read now

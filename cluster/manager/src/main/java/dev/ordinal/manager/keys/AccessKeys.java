@@ -1,8 +1,8 @@
 package dev.ordinal.manager.keys;
 
+import dev.ordinal.common.TextFile;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.terminal.Complaint;
-import dev.ordinal.terminal.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

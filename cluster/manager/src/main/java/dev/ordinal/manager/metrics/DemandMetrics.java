@@ -97,7 +97,7 @@ record DemandMetrics(Inspector inspector, String cluster) {
         .toList();
   }
 
-  /** A deployment that is stuck needs room for one task to go on. */
+  /** A deployment that is stuck needs capacity for one task to go on. */
   private Optional<Tasks> missing(Service service) {
     ServiceStanding standing =
         inspector.standing(service, seen().liveTasks(cluster, service.group()));

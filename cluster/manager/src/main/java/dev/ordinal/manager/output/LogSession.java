@@ -98,7 +98,7 @@ final class LogSession implements AutoCloseable {
   }
 
   /**
-   * Sends what the containers after the first {@link #CONTAINERS_MAX} have written, so many at a
+   * Sends what the containers after the first {@link #CONTAINERS_MAX} have written, this many at a
    * time. A follower gets the running ones among them when it has a place for them.
    */
   private void historyBeyondLimit(TaskSelection selection, Catalog seen, List<ContainerRef> all)
@@ -132,7 +132,7 @@ final class LogSession implements AutoCloseable {
           "The task was stopped before it had an instance: " + task.progress().stoppedReason());
       return;
     }
-    out.notice("The task waits for room, so it has no output yet.");
+    out.notice("The task waits for capacity, so it has no output yet.");
     while (query.follow() && !channel.await(LOOK_PAUSE)) {
       caller.require(ClusterRight.READ_CLUSTER, selection.cluster());
       if (UnplacedRows.waiting(site.store().latest(), selection.cluster(), task.id()).isEmpty()) {

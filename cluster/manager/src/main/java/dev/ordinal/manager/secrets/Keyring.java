@@ -1,7 +1,7 @@
 package dev.ordinal.manager.secrets;
 
 import com.google.common.hash.Hashing;
-import dev.ordinal.terminal.TextFile;
+import dev.ordinal.common.TextFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SeekableByteChannel;

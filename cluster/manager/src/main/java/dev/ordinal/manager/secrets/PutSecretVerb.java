@@ -1,11 +1,11 @@
 package dev.ordinal.manager.secrets;
 
 import dev.ordinal.client.OrderId;
+import dev.ordinal.common.TextFile;
 import dev.ordinal.manager.remote.AnyClusterOption;
 import dev.ordinal.manager.remote.ClusterVerb;
 import dev.ordinal.manager.remote.VerbContext;
 import dev.ordinal.manager.secrets.syntax.SecretReference;
-import dev.ordinal.terminal.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.Console;
 import java.io.IOException;

@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
 public final class Autoscaler {
   private static final Logger LOG = LoggerFactory.getLogger(Autoscaler.class);
 
-  /** A new task does not count for so long, or for the grace period of its service. */
+  /** A new task does not count for this long, or for the grace period of its service. */
   private static final int WARM_UP_SECONDS = 30;
 
   private static final int WARM_UP_SECONDS_MAX = 300;
@@ -117,7 +117,7 @@ public final class Autoscaler {
     }
   }
 
-  /** Such a deployment may need the room that the service's own idle tasks have. */
+  /** Such a deployment may need the capacity that the service's own idle tasks have. */
   private static boolean lacksRoom(Catalog seen, Service service) {
     return WaitRecords.find(
             seen, service.clusterName(), Waiting.Kind.SERVICE, service.serviceName())

@@ -42,7 +42,7 @@ final class Baseline {
 
   private static final Pattern NAMESPACES = Pattern.compile("|task|none|bridge|awsvpc");
 
-  /** A task that stops more slowly keeps its room from a guarantee. */
+  /** A task that stops more slowly keeps its capacity from a guarantee. */
   private static final int STOP_SECONDS_MAX = 300;
 
   private final SortedSet<String> fields = new TreeSet<>();

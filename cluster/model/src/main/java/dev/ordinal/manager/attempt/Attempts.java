@@ -13,10 +13,10 @@ import java.time.Duration;
 public record Attempts(int failures, int faults, int preemptions) {
   public static final Attempts NONE = new Attempts(0, 0, 0);
 
-  /** With the pauses between them, so many faults take eight hours or more. */
+  /** With the pauses between them, this many faults take eight hours or more. */
   public static final int FAULTS_MAX = 100;
 
-  /** Preemptions never fail work. After so many, it pauses, so that a loop of them is slow. */
+  /** Preemptions never fail work. After this many, it pauses, so that a loop of them is slow. */
   static final int PREEMPTIONS_WITHOUT_PAUSE = 100;
 
   private static final Duration PREEMPTION_PAUSE = Duration.ofSeconds(10);
@@ -30,7 +30,7 @@ public record Attempts(int failures, int faults, int preemptions) {
   /** The work is done. */
   public record Succeeded() implements Verdict {}
 
-  /** The work waits for {@code pause}, and then for room. */
+  /** The work waits for {@code pause}, and then for capacity. */
   public record Retry(Attempts attempts, Duration pause) implements Verdict {}
 
   /**

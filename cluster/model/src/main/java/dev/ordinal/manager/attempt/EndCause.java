@@ -6,7 +6,7 @@ public enum EndCause {
   PROGRAM,
   /** The machine could not start the task, has interrupted it, or was lost. */
   MACHINE,
-  /** Other work needed its room. */
+  /** Other work needed its capacity. */
   PREEMPTION,
   /** A person has stopped it, or its own scheduler has. */
   PERSON,

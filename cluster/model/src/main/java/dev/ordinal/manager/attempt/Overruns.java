@@ -37,7 +37,7 @@ public final class Overruns {
   }
 
   /**
-   * Returns when a task has freed its room if it runs from {@code start} to its limit, and then
+   * Returns when a task has freed its capacity if it runs from {@code start} to its limit, and then
    * takes its whole stop timeout. Without a limit, that is {@link #NEVER}.
    */
   public static long endMillis(Moment start, TaskLimits limits, TaskDefinition definition) {

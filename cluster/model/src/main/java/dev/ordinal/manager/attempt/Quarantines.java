@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * count that the agent has found to be the machine's fault, so a bad image counts for nothing.
  */
 public final class Quarantines {
-  /** So much different work must fail in a row. */
+  /** This much different work must fail in a row. */
   private static final int WORK_MIN = 3;
 
   private static final Duration SUSPICION = Duration.ofMinutes(30);

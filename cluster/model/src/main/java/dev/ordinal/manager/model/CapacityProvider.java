@@ -28,7 +28,7 @@ public record CapacityProvider(
         realm.arn(Realm.Kind.CAPACITY_PROVIDER, name), name, "ACTIVE", group, null);
   }
 
-  /** Whether Amazon ECS would start machines for it. Its tasks may then wait for room. */
+  /** Whether Amazon ECS would start machines for it. Its tasks may then wait for capacity. */
   public boolean hasManagedScaling() {
     return autoScalingGroupProvider != null
         && autoScalingGroupProvider

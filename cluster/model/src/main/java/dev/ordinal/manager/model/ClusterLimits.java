@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * What the operator has set for the work of a cluster that runs to its end.
  *
  * @param lostAfterSeconds the default of {@link TaskLimits#lostAfterSeconds} for new tasks
- * @param alwaysWaits whether every {@code RunTask} may wait for room. Otherwise only those for
+ * @param alwaysWaits whether every {@code RunTask} may wait for capacity. Otherwise only those for
  *     Fargate, or for a capacity provider with managed scaling, may
  * @param waitSeconds how long such a task may wait
  * @param waitingMax how many may wait

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The terms on which a task competes for room. They are fixed at its launch.
+ * The terms on which a task competes for capacity. They are fixed at its launch.
  *
  * @param precedence on the scale of {@link Precedence}
  * @param priority orders equal precedences: that of its job, otherwise 0

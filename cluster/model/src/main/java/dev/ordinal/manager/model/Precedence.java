@@ -2,7 +2,7 @@ package dev.ordinal.manager.model;
 
 import dev.ordinal.common.Internal;
 
-/** The scale that decides which task gets room in a full cluster. The higher number wins. */
+/** The scale that decides which task gets capacity in a full cluster. The higher number wins. */
 @Internal
 public final class Precedence {
   public static final int MIN = 0;

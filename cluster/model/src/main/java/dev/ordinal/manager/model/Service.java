@@ -30,7 +30,7 @@ public record Service(
     List<PlacementConstraint> placementConstraints,
     List<PlacementStrategy> placementStrategy,
     String schedulingStrategy) {
-  /** The strategy that runs the desired number of tasks, wherever there is room. */
+  /** The strategy that runs the desired number of tasks, wherever there is capacity. */
   public static final String REPLICA = "REPLICA";
 
   /** The strategy that runs one task on each instance. */

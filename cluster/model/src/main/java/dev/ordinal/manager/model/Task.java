@@ -224,7 +224,7 @@ public record Task(
       return stoppedReason != null && stoppedReason.startsWith(STOPPED_BY_SCHEDULER);
     }
 
-    /** Whether it was told to stop so that another task gets its room. That is no failure. */
+    /** Whether it was told to stop so that another task gets its capacity. That is no failure. */
     public boolean wasPreempted() {
       return Preemptor.in(stoppedReason).isPresent();
     }
@@ -375,7 +375,7 @@ public record Task(
     return !NO_INSTANCE.equals(containerInstanceArn);
   }
 
-  /** The time of creation that clients see. It comes before a wait for room. */
+  /** The time of creation that clients see. It comes before a wait for capacity. */
   @Internal
   public Moment acceptedAt() {
     return Objects.requireNonNullElse(setup.request().waitedSince(), createdAt);

@@ -19,13 +19,13 @@ public record TaskLimits(@Nullable Long runSeconds, @Nullable Long lostAfterSeco
   public static final String RUN_TAG = WorkOption.TIME_LIMIT.tag();
   public static final String LOST_AFTER_TAG = WorkOption.LOST_AFTER.tag();
 
-  /** An agent that is cut off gives its containers so much time to stop. */
+  /** An agent that is cut off gives its containers this much time to stop. */
   public static final Duration KILL_DELAY = Duration.ofSeconds(10);
 
   /** It exceeds {@link #KILL_DELAY} by the time for a late heartbeat and a slow engine. */
   public static final Duration LOSS_DELAY = Duration.ofSeconds(30);
 
-  /** An agent may need almost so long to turn to another manager. */
+  /** An agent may need almost this long to turn to another manager. */
   private static final long LOST_AFTER_SECONDS_MIN = 60;
 
   public static final long SECONDS_MAX = Duration.ofDays(3_650).toSeconds();

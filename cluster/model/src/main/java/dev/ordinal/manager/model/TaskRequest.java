@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
  * What a task keeps of the {@code RunTask} or {@code StartTask} request that started it.
  *
  * @param clientToken is stored, but not described
- * @param waitedSince when the request was accepted, if the task then had to wait for room. Clients
- *     see it as {@code createdAt}
+ * @param waitedSince when the request was accepted, if the task then had to wait for capacity.
+ *     Clients see it as {@code createdAt}
  * @param queuedAt when a job or a submission began to wait for this attempt; is stored, but not
  *     described
  */

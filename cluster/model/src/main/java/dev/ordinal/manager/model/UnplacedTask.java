@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task of {@code RunTask} that has no instance. It waits for room, or was stopped while it
+ * A task of {@code RunTask} that has no instance. It waits for capacity, or was stopped while it
  * waited.
  *
  * @param task has {@link Task#NO_INSTANCE}. Its status is {@code PENDING} while it waits

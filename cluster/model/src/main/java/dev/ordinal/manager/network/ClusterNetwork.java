@@ -39,7 +39,7 @@ public record ClusterNetwork(
   private static final int RANGE_BITS_MAX = 20;
   private static final int USUAL_BITS = 14;
 
-  /** 10.0.0.0/8 has so many usual ranges, and 10.200.0.0/14 is the preferred one. */
+  /** 10.0.0.0/8 has this many usual ranges, and 10.200.0.0/14 is the preferred one. */
   private static final int USUAL_RANGES = 64;
 
   private static final int PREFERRED_RANGE = 50;

@@ -84,7 +84,7 @@ public record ServiceDemand(Need need, Rules rules, List<Need> earlier) {
 
   /**
    * The IDs of the instances that should run a daemon: all that meet the constraints, with or
-   * without room. An instance without a connected agent counts only while it has the daemon.
+   * without capacity. An instance without a connected agent counts only while it has the daemon.
    *
    * <p>An instance that has the attributes for an older deployment only counts too. Otherwise a
    * deployment that can run nowhere would stop every task and succeed.

@@ -14,16 +14,16 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which reserved room a task with a time limit may use. It may use all room of a
+ * Decides which reserved capacity a task with a time limit may use. It may use all capacity of a
  * reservation that starts after its end. Otherwise it may use the CPU and memory that other tasks
  * will make up for by that start. For one thread.
  */
 public final class Backfill {
 
-  /** One pass of a scheduler tries to backfill so many jobs or wishes. */
+  /** One pass of a scheduler tries to backfill this many jobs or wishes. */
   public static final int TRIES_MAX = 1_000;
 
-  /** A reservation counts on so many ends. A launch guards each, so this bounds its size. */
+  /** A reservation counts on this many ends. A launch guards each, so this bounds its size. */
   private static final int ENDS_MAX = 64;
 
   private final Reservations all;
@@ -39,7 +39,7 @@ public final class Backfill {
   /**
    * Describes an instance.
    *
-   * @param instance with its reserved room as free
+   * @param instance with its reserved capacity as free
    * @param ends of its tasks with time limits, the largest first
    */
   public record Host(Instance instance, List<Release> ends) {}
@@ -50,7 +50,7 @@ public final class Backfill {
     this.hosts = hosts;
   }
 
-  /** Returns whether no reservation lends any room. */
+  /** Returns whether no reservation lends any capacity. */
   public boolean isEmpty() {
     return estimated.isEmpty();
   }
@@ -59,7 +59,7 @@ public final class Backfill {
     return all;
   }
 
-  /** Returns the instances that may have such room, with their reserved room as free. */
+  /** Returns the instances that may have such capacity, with their reserved capacity as free. */
   public List<Instance> instances() {
     return estimated.stream()
         .flatMap(each -> each.instances().stream())
@@ -69,7 +69,9 @@ public final class Backfill {
         .toList();
   }
 
-  /** Counts the reservations that start after an end. Tasks with equal counts get equal room. */
+  /**
+   * Counts the reservations that start after an end. Tasks with equal counts get equal capacity.
+   */
   public long startingAfter(long endMillis) {
     return estimated.stream().filter(each -> endMillis <= start(each)).count();
   }

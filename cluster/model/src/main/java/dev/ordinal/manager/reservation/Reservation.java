@@ -118,7 +118,9 @@ public record Reservation(
     return purpose == Purpose.WAITING;
   }
 
-  /** Returns whether such work must leave its room alone. A higher rank passes one that waits. */
+  /**
+   * Returns whether such work must leave its capacity alone. A higher rank passes one that waits.
+   */
   public boolean binds(Entitlement who) {
     return !waits() || !who.outranks(entitlement);
   }
@@ -167,7 +169,7 @@ public record Reservation(
         id, owner, entitlement, purpose, since, expiresAt, amount, others, victims, estimate);
   }
 
-  /** Returns whether a task that ends at this time may use its room. */
+  /** Returns whether a task that ends at this time may use its capacity. */
   public boolean startsAfter(long endMillis) {
     return estimate != null && endMillis <= estimate.start.millis();
   }

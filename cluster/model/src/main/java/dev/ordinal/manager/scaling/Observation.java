@@ -14,7 +14,7 @@ import java.util.Map;
  */
 public record Observation(
     long millis, int desired, int tasks, int serving, Map<Metric, Mean> percents) {
-  /** A sum of so many values. */
+  /** A sum of this many values. */
   public record Mean(double sum, int count) {
     public Mean plus(Mean other) {
       return new Mean(sum + other.sum, count + other.count);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param preemption whether tasks are stopped for higher precedence and for guarantees
  * @param paused the schedulers that may neither start nor stop tasks
  * @param quotas by share
- * @param minRunSeconds no task is preempted until so long after its launch
+ * @param minRunSeconds no task is preempted until this long after its launch
  */
 public record SharingPolicy(
     boolean preemption,

@@ -17,7 +17,7 @@ public record DecayedUsage(SortedMap<String, Resources> minutes) {
   private static final int HALF_LIVES = 10;
 
   /**
-   * Present tasks count as if they ran so much longer. Shares with a similar past take turns by
+   * Present tasks count as if they ran this much longer. Shares with a similar past take turns by
    * that.
    */
   private static final int AHEAD_MINUTES = 60;

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /** Adds up the use of one cluster, by day in UTC and by share. For one thread. */
 public final class UsageLedger {
-  /** The sums are kept for so many days. */
+  /** The sums are kept for this many days. */
   public static final int DAYS_MAX = 400;
 
   static final long DAY_MILLIS = 86_400_000;

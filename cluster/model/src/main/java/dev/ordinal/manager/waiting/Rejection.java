@@ -52,7 +52,7 @@ public record Rejection(
     };
   }
 
-  /** Placement checks room first, but more room would not help where a constraint fails. */
+  /** Placement checks capacity first, but more capacity would not help where a constraint fails. */
   public static Obstacle decisive(Obstacle first, Instance instance, Rules rules) {
     for (InstanceQuery query : rules.queries()) {
       if (!query.matches(instance)) {

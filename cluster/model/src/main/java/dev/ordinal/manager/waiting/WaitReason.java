@@ -31,9 +31,9 @@ public sealed interface WaitReason {
    *
    * @param rejections one for each obstacle, in the order of the checks
    * @param closest null if no instance has an obstacle
-   * @param reserved the number of instances with room that is reserved for other tasks
+   * @param reserved the number of instances with capacity that is reserved for other tasks
    * @param declined the number of instances that fit, but that the scheduler did not choose
-   * @param placeable how many of the {@code wanted} tasks have room
+   * @param placeable how many of the {@code wanted} tasks have capacity
    * @param wanted how many tasks must start together
    */
   record NoPlace(
@@ -116,7 +116,7 @@ public sealed interface WaitReason {
     }
   }
 
-  /** So many tasks must stop first. */
+  /** This many tasks must stop first. */
   record Stopping(int tasks) implements WaitReason {
     @Override
     public boolean isLike(WaitReason other) {

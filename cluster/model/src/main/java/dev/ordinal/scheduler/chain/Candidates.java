@@ -64,8 +64,8 @@ record Candidates(
   }
 
   /**
-   * The same among so many random candidates. A contested winner yields to that of a second sample,
-   * which is larger, because rivals have most of the full instances.
+   * The same among this many random candidates. A contested winner yields to that of a second
+   * sample, which is larger, because rivals have most of the full instances.
    */
   Optional<Instance> fullestOf(int samples, Strategy.Scale scale) {
     Optional<Instance> winner =

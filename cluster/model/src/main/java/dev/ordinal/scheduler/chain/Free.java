@@ -22,7 +22,7 @@ public record Free(long cpu, long memory, SortedSet<Port> takenPorts, List<Gpu> 
     devices = List.copyOf(devices);
   }
 
-  /** With so many unused GPUs, whose IDs count from 0. */
+  /** With this many unused GPUs, whose IDs count from 0. */
   public Free(long cpu, long memory, SortedSet<Port> takenPorts, int gpus) {
     this(
         cpu,
@@ -64,7 +64,7 @@ public record Free(long cpu, long memory, SortedSet<Port> takenPorts, List<Gpu> 
 
   /**
    * The IDs of the GPUs that a task gets; fewer than it needs if it does not fit. A share gets the
-   * fullest device that has room. Among equal devices, the first are taken.
+   * fullest device that has capacity. Among equal devices, the first are taken.
    */
   public List<String> gpusFor(GpuNeed need) {
     if (need.count() == 0) {

@@ -15,12 +15,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the room for equal tasks that start together. */
+/** Finds the capacity for equal tasks that start together. */
 @Internal
 public record Gang(Need need, Rules rules, int count) {
   /**
    * A topology domain has the instances with one value of the gang's attribute, as far as they have
-   * room. Without such an attribute, the cluster is one domain.
+   * capacity. Without such an attribute, the cluster is one domain.
    */
   public record Domain(String value, List<Offer> offers) {
     public Domain {
@@ -35,7 +35,7 @@ public record Gang(Need need, Rules rules, int count) {
       return offers.stream().map(Offer::instance);
     }
 
-    /** Returns whether it has room for one task for each of these instance IDs. */
+    /** Returns whether it has capacity for one task for each of these instance IDs. */
     boolean holds(List<String> places) {
       Map<String, Integer> left = new HashMap<>();
       offers.forEach(each -> left.put(each.instance().id(), each.tasks()));
@@ -45,14 +45,14 @@ public record Gang(Need need, Rules rules, int count) {
   }
 
   /**
-   * Shows how far a gang gets in the domain with the most room.
+   * Shows how far a gang gets in the domain with the most capacity.
    *
    * @param instances all, with the {@code placeable} tasks
    * @param rules these keep the next task in that domain
    */
   public record Shortfall(int placeable, List<Instance> instances, Rules rules) {}
 
-  /** Returns the domains that have room for all tasks, that with the least room first. */
+  /** Returns the domains that have capacity for all tasks, that with the least capacity first. */
   public List<Domain> fitting(List<Instance> instances) {
     return domains(instances)
         .filter(each -> each.tasks() >= count)
@@ -65,7 +65,7 @@ public record Gang(Need need, Rules rules, int count) {
     return placeable(instances) == count;
   }
 
-  /** Returns how many tasks the domain with the most room takes, at most {@code count}. */
+  /** Returns how many tasks the domain with the most capacity takes, at most {@code count}. */
   public int placeable(List<Instance> instances) {
     Map<String, Long> tasks = new HashMap<>();
     long most = 0;
@@ -81,7 +81,7 @@ public record Gang(Need need, Rules rules, int count) {
     return (int) most;
   }
 
-  /** Returns the instance ID of each task in the first domain that has room, or none. */
+  /** Returns the instance ID of each task in the first domain that has capacity, or none. */
   @Internal
   public List<String> firstFit(List<Instance> instances) {
     return fitting(instances).stream()
@@ -99,7 +99,7 @@ public record Gang(Need need, Rules rules, int count) {
   }
 
   /**
-   * Explains a gang that got no place. If it has room, its choice has declined, and nothing is
+   * Explains a gang that got no place. If it has capacity, its choice has declined, and nothing is
    * placed.
    */
   public Shortfall shortfall(List<Instance> instances) {

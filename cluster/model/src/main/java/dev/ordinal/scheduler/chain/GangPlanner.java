@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
- * Places a gang in one domain. The first task chooses among the domains with room for all, and the
- * others follow it. A result has the instance ID of each task, or is empty.
+ * Places a gang in one domain. The first task chooses among the domains with capacity for all, and
+ * the others follow it. A result has the instance ID of each task, or is empty.
  *
  * @param failures how often such tasks have failed lately, by instance ID
  */

@@ -144,7 +144,7 @@ final class IndexedSet<T> extends AbstractList<T> {
     return null;
   }
 
-  /** The first element that has room for {@code task} and passes {@code test}. */
+  /** The first element that has capacity for {@code task} and passes {@code test}. */
   @Nullable T first(Dimensions task, Predicate<T> test) {
     return first(root, task, test);
   }
@@ -162,7 +162,7 @@ final class IndexedSet<T> extends AbstractList<T> {
         : first(node.right, task, test);
   }
 
-  /** The elements before position {@code until} that have room for {@code task}, in order. */
+  /** The elements before position {@code until} that have capacity for {@code task}, in order. */
   List<T> withRoom(Dimensions task, int until) {
     List<T> found = new ArrayList<>();
     collect(root, task, until, found);

@@ -19,6 +19,6 @@ public enum Obstacle {
   MEMBER_OF,
   /** Another task of the group is there. */
   DISTINCT_INSTANCE,
-  /** Too few of its GPUs are unused, or none has room for the share. */
+  /** Too few of its GPUs are unused, or none has capacity for the share. */
   GPU
 }

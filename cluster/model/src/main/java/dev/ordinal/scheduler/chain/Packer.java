@@ -34,10 +34,10 @@ public final class Packer {
   /** The table takes at most 8 MiB. */
   private static final int COSTS_MAX = 1 << 21;
 
-  /** Learning empties the table, so it waits until one task in so many has changed. */
+  /** Learning empties the table, so it waits until one task in this many has changed. */
   private static final int RELEARN_SHARE = 2;
 
-  /** A task gives up so much worth, in thousandths of a GPU, to avoid a contested instance. */
+  /** A task gives up this much worth, in thousandths of a GPU, to avoid a contested instance. */
   private static final int DETOUR_MILLI_MAX = Gpu.WHOLE;
 
   private static final float UNKNOWN = Float.NaN;

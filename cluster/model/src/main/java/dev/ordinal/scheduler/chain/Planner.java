@@ -86,7 +86,8 @@ public final class Planner {
   }
 
   /**
-   * Counts a task of the group on an instance where its room is taken already, by a reservation.
+   * Counts a task of the group on an instance where its capacity is taken already, by a
+   * reservation.
    */
   public void countTask(String id, String group) {
     fleet.instance(id).ifPresent(instance -> know(instance.with(NOTHING, group)));

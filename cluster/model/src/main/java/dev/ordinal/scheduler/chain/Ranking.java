@@ -29,7 +29,7 @@ import org.pcollections.TreePMap;
  */
 @Internal
 public final class Ranking {
-  /** If more than one instance in so many has changed, sorting them all is faster. */
+  /** If more than one instance in this many has changed, sorting them all is faster. */
   private static final int REBUILD_SHARE = 4;
 
   private static final Comparator<Iterable<Part>> CELL_ORDER =
@@ -192,8 +192,8 @@ public final class Ranking {
   private record Tie(IndexedSet<Entry> cell, int from, int until) {}
 
   /**
-   * One of the {@code wanted} instances with room for {@code task} that have the lowest score, each
-   * with equal chance. It is fast if a fair part of those with room is wanted.
+   * One of the {@code wanted} instances with capacity for {@code task} that have the lowest score,
+   * each with equal chance. It is fast if a fair part of those with capacity is wanted.
    */
   Optional<Instance> best(Dimensions task, Predicate<Instance> wanted, RandomGenerator chance) {
     List<Tie> leading = new ArrayList<>();

@@ -67,7 +67,7 @@ final class UsualSizes {
    * it is the mean of four estimates. The first counts twice.
    *
    * <ol>
-   *   <li>All that is free on the devices that have room for the size.
+   *   <li>All that is free on the devices that have capacity for the size.
    *   <li>The part of that for which CPU and memory last, at the rate of this size.
    *   <li>The same at the rate of all tasks together.
    *   <li>What tasks of only this size would take.

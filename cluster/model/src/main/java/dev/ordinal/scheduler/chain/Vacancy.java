@@ -38,7 +38,7 @@ record Vacancy(String model, long cpu, long memory, int unused, ImmutableIntArra
     return sum;
   }
 
-  /** How many tasks of so many thousandths fit on the GPUs. */
+  /** How many tasks of this many thousandths fit on the GPUs. */
   int placesFor(int milli) {
     int places = milli < Gpu.WHOLE ? unused * (Gpu.WHOLE / milli) : unused / (milli / Gpu.WHOLE);
     for (int index = 0; index < shares.length(); index++) {

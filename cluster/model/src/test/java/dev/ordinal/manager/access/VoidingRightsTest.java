@@ -21,6 +21,7 @@ class VoidingRightsTest {
   @CsvSource({
     "write, ecs/rights/cluster/default/, --write-cluster default",
     "read, ecs/rights/cluster/, --read-cluster '*'",
+    "allocate, ecs/rights/cluster/, --read-cluster '*'",
     "write, ecs/rights/exec/def, --exec 'def*'",
     "write, ecs/rights/family/, --write-family '*'",
     "write, ecs/submitted/, --write ecs/submitted/",

@@ -1,7 +1,7 @@
 package dev.ordinal.node.enrol;
 
-import dev.ordinal.client.tls.Pem;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.Pem;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.node.backup.LogEnd;

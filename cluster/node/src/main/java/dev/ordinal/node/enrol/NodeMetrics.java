@@ -1,6 +1,6 @@
 package dev.ordinal.node.enrol;
 
-import dev.ordinal.client.tls.Pem;
+import dev.ordinal.client.internal.tls.Pem;
 import dev.ordinal.node.backup.BackupState;
 import dev.ordinal.node.folder.KeyBundle;
 import dev.ordinal.node.folder.NodeFolder;

@@ -1,6 +1,6 @@
 package dev.ordinal.node.enrol;
 
-import dev.ordinal.client.tls.Pem;
+import dev.ordinal.client.internal.tls.Pem;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.secrets.Keyring;

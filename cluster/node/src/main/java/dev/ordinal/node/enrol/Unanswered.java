@@ -1,7 +1,7 @@
 package dev.ordinal.node.enrol;
 
 import com.google.common.base.Throwables;
-import dev.ordinal.client.tls.CertificateRefused;
+import dev.ordinal.client.internal.tls.CertificateRefused;
 import dev.ordinal.manager.model.EcsException;
 import java.io.IOException;
 import java.util.LinkedHashMap;

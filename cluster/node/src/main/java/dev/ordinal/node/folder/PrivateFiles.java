@@ -1,8 +1,8 @@
 package dev.ordinal.node.folder;
 
+import dev.ordinal.common.TextFile;
 import dev.ordinal.server.files.Folders;
 import dev.ordinal.terminal.Complaint;
-import dev.ordinal.terminal.TextFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

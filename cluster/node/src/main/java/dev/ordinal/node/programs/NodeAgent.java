@@ -3,7 +3,7 @@ package dev.ordinal.node.programs;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ordinal.agent.Agent;
 import dev.ordinal.agent.AgentOptions;
-import dev.ordinal.client.tls.HttpTls;
+import dev.ordinal.client.internal.tls.HttpTls;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.common.Backoff;
 import dev.ordinal.common.Host;

@@ -1,7 +1,7 @@
 package dev.ordinal.node.programs;
 
 import dev.ordinal.agent.AgentOptions;
-import dev.ordinal.client.tls.Encryption;
+import dev.ordinal.client.internal.tls.Encryption;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.common.GracefulStop;
 import dev.ordinal.console.Console;

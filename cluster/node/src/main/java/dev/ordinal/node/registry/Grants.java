@@ -34,7 +34,8 @@ public record Grants(OrdinalClient client) {
     String role = "team.%s.%s".formatted(team.cluster(), team.share());
     var _ =
         client
-            .admin().access()
+            .admin()
+            .access()
             .change(
                 List.of(
                     new AccessRule.Grant(
@@ -48,7 +49,10 @@ public record Grants(OrdinalClient client) {
 
   public void makeAdministrator(String identity) {
     var _ =
-        client.admin().access().change(List.of(new AccessRule.Member(ADMINISTRATORS, identity)), List.of());
+        client
+            .admin()
+            .access()
+            .change(List.of(new AccessRule.Member(ADMINISTRATORS, identity)), List.of());
   }
 
   /** Takes all roles from these identities, also those that were given by hand. */

@@ -1,7 +1,7 @@
 package dev.ordinal.node.registry;
 
 import com.google.common.hash.Hashing;
-import dev.ordinal.client.tls.Pem;
+import dev.ordinal.client.internal.tls.Pem;
 import dev.ordinal.node.folder.Role;
 import java.security.cert.CertificateException;
 import java.time.Instant;

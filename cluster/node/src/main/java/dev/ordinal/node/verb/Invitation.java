@@ -1,6 +1,6 @@
 package dev.ordinal.node.verb;
 
-import dev.ordinal.client.tls.Pem;
+import dev.ordinal.client.internal.tls.Pem;
 import dev.ordinal.manager.catalog.SnapshotCatalog;
 import dev.ordinal.node.enrol.ProfileFolder;
 import dev.ordinal.node.enrol.ServerAccess;

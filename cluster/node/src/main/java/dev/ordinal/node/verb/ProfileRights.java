@@ -41,7 +41,7 @@ final class ProfileRights {
       System.out.printf(
           "It has the role %s: the share %s, the families %2$s-* and the secrets %2$s/*.%n",
           role, own.share());
-      StoredRights.voiding(grants.client().access()).of(role, name).stream()
+      StoredRights.voiding(grants.client().admin().access()).of(role, name).stream()
           .map(Printable::line)
           .forEach(System.err::println);
     } else {

@@ -209,6 +209,7 @@ class BackupRunIT {
   }
 
   private static LogEnd endOfStore() {
-    return new LogEnd(HISTORY, STORE.client().admin().status(STORE.addresses().getFirst()).log().length());
+    return new LogEnd(
+        HISTORY, STORE.client().admin().status(STORE.addresses().getFirst()).log().length());
   }
 }

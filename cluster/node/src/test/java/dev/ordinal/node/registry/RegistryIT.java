@@ -324,7 +324,9 @@ class RegistryIT {
     String present = administrators.replace(name);
     assertThat(newKey().accessKeys(client.snapshot(), NOW))
         .containsOnlyKeys("agent-" + name, present);
-    assertThat(client.admin().access().rules().rules().toString()).contains(present).doesNotContain(former);
+    assertThat(client.admin().access().rules().rules().toString())
+        .contains(present)
+        .doesNotContain(former);
     assertThat(
             CertificateFolder.open(dir)
                 .issue(new CertificateSubject.Client(present), HOUR)

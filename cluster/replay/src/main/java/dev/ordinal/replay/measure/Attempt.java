@@ -4,7 +4,7 @@ import dev.ordinal.replay.trace.Period;
 import java.util.List;
 
 /**
- * One time that a task or gang held room.
+ * One time that a task or gang held capacity.
  *
  * @param instances that of each task
  * @param lost the part of that time which has brought it no closer to its end

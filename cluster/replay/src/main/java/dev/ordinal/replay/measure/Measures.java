@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** Computes a {@link Report}. Real and simulated runs are measured alike. */
 public final class Measures {
-  /** People can compare so many. */
+  /** People can compare this many. */
   public static final int CLASSES_SHOWN = 8;
 
   private static final String OTHER_CLASSES = "(others)";

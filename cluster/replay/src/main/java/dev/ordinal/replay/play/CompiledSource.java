@@ -1,6 +1,6 @@
 package dev.ordinal.replay.play;
 
-import dev.ordinal.terminal.TextFile;
+import dev.ordinal.common.TextFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -179,7 +179,7 @@ final class PlacedTasks {
     Task ended = task.with(stopped);
     ending.put(id, AttemptEnd.of(ended));
     draft.update(task, stopped);
-    // A pinned task only stands for room that was taken, so it gets no further attempt.
+    // A pinned task only stands for capacity that was taken, so it gets no further attempt.
     if (placement.played().task().isPinned() || (!isCutShort && placement.tasks().size() == 1)) {
       finish(draft, placement.played(), ended, now);
     }

@@ -140,7 +140,7 @@ final class Playback implements AutoCloseable {
     return tasks;
   }
 
-  /** The tasks that ran before the trace began take their room before any other arrives. */
+  /** The tasks that ran before the trace began take their capacity before any other arrives. */
   private void planArrivals(List<PlayedTask> tasks) {
     Predicate<PlayedTask> isThere = each -> each.task().isPinned() && each.task().arrival() == 0;
     tasks.stream()

@@ -76,7 +76,7 @@ final class PlayedTask {
     return attempts.getLast().held().from();
   }
 
-  /** How long its ended attempts have held room. */
+  /** How long its ended attempts have held capacity. */
   long attained() {
     return attained;
   }

@@ -48,7 +48,7 @@ final class RunAudit {
     }
     return String.format(
         Locale.ROOT,
-        "Audit of %s: %,d transactions kept the rules of room, GPUs, ports, reservations and"
+        "Audit of %s: %,d transactions kept the rules of capacity, GPUs, ports, reservations and"
             + " ceilings. No task ran twice, and each gang started whole.",
         run.name(),
         transactions);

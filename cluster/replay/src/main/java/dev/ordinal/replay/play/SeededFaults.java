@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** Injects faults into a run, one at a time. The seed decides their kinds, times and targets. */
 final class SeededFaults {
-  /** A run gets about so many, unless it is too short for them. */
+  /** A run gets about this many, unless it is too short for them. */
   private static final int FAULTS_MAX = 60;
 
   private static final int SECONDS_MAX = 30;

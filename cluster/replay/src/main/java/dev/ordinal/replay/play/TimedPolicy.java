@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
  * costs far less than a pass of its scheduler.
  */
 final class TimedPolicy implements Policy {
-  /** After so many calls in vain, it is no longer called each second. */
+  /** After this many calls in vain, it is no longer called each second. */
   private static final int CALLS_MAX = 7_200;
 
-  /** New wishes cause a pass. If that changes no task, it counts as so many calls in vain. */
+  /** New wishes cause a pass. If that changes no task, it counts as this many calls in vain. */
   private static final int CALLS_A_PASS = 100;
 
   /** Then a policy that has waited for a time before is late by this part of its wait at most. */

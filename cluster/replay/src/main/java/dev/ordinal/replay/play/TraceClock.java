@@ -50,7 +50,7 @@ final class TraceClock {
     return origin.plusMillis(time);
   }
 
-  /** Skips no time for so long, because the timers of schedulers must run. */
+  /** Skips no time for this long, because the timers of schedulers must run. */
   void stayAwake(Duration time) {
     awakeUntil = Comparators.max(awakeUntil, loop.now().plus(time));
   }

@@ -68,7 +68,12 @@ public interface JournalSource {
 
     @Override
     public void changes(List<Key> prefixes, BiConsumer<StoreMoment, List<Change>> each) {
-      client.admin().read(new JournalRange(first.order(), last.order(), prefixes), TIMEOUT, record ->
+      client
+          .admin()
+          .read(
+              new JournalRange(first.order(), last.order(), prefixes),
+              TIMEOUT,
+              record ->
                   each.accept(new StoreMoment(record.order(), record.time()), record.changes()));
     }
   }

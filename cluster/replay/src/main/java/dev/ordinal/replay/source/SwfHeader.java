@@ -47,7 +47,7 @@ final class SwfHeader {
         number(PROCESSORS).orElse(Math.max(ofLargestJob, number(NODES).orElse(0L))));
   }
 
-  /** Notes where a pool of so many processors differs from the header. */
+  /** Notes where a pool of this many processors differs from the header. */
   void notePool(long processors, TraceBuilder trace) {
     Optional<Long> stated = number(PROCESSORS);
     if (stated.isEmpty()) {

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SwfTrace {
   private static final Splitter WORDS = Splitter.onPattern("[\\s,;]+").omitEmptyStrings();
-  private static final int LINE_BYTES_MAX = 64 << 10;
+  private static final int LINE_CHARACTERS_MAX = 64 << 10;
   private static final int KIB = 1_024;
 
   private final SwfHeader header = new SwfHeader();
@@ -52,7 +52,7 @@ public final class SwfTrace {
     }
     SwfTrace reader = new SwfTrace();
     try (InputStream in = unpacked(file)) {
-      reader.readLines(file, new TextLines(in, LINE_BYTES_MAX));
+      reader.readLines(file, new TextLines(in, LINE_CHARACTERS_MAX));
     }
     long processors = reader.header.processors(reader.largestJob());
     TraceBuilder trace =

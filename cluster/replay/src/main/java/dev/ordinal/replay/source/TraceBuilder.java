@@ -154,14 +154,14 @@ final class TraceBuilder {
     return count <= Math.min(room, JobRequest.GANG_MAX);
   }
 
-  /** A job as so many equal tasks. */
+  /** A job as this many equal tasks. */
   record Gang(Demand demand, int count) {}
 
   /**
    * Divides the total size of a job evenly, and counts what that changes.
    *
    * @param models the GPU models that will do; empty: any
-   * @param nodes the job had so many; 0: take the fewest tasks that fit the empty cluster
+   * @param nodes the job had this many; 0: take the fewest tasks that fit the empty cluster
    */
   Gang divide(String job, Resources total, List<String> models, int nodes) {
     int count =
@@ -181,7 +181,9 @@ final class TraceBuilder {
     return new Gang(part, count);
   }
 
-  /** Returns the demand of one of so many tasks. GPUs are whole, so their number is rounded up. */
+  /**
+   * Returns the demand of one of this many tasks. GPUs are whole, so their number is rounded up.
+   */
   private static Demand part(Resources total, List<String> models, int count) {
     int gpus = Math.toIntExact(Math.ceilDiv(total.gpuMilli(), (long) Gpu.WHOLE * count));
     return new Demand(

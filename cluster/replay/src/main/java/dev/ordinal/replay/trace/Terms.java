@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How the work of one row of a trace is submitted.
  *
- * @param count so many equal tasks start together
+ * @param count this many equal tasks start together
  * @param share null: the default of its scheduler
  * @param precedence null: likewise
  * @param limitSeconds how long each attempt may run; null: that is not known

@@ -40,7 +40,7 @@ public record Trace(
     notes = List.copyOf(notes);
   }
 
-  /** Throws {@link IllegalArgumentException} if a trace cannot have so many tasks. */
+  /** Throws {@link IllegalArgumentException} if a trace cannot have this many tasks. */
   public static void requireTasksWithinLimit(long tasks) {
     if (tasks > TASKS_MAX) {
       throw new IllegalArgumentException(
@@ -58,7 +58,7 @@ public record Trace(
   }
 
   /**
-   * Returns the trace in which a task without a time limit has one of so many times its duration.
+   * Returns the trace in which a task without a time limit has one of this many times its duration.
    */
   public Trace withLimits(double factor) {
     List<TraceTask> limited =

@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
  * A task of a trace, or a gang of equal ones.
  *
  * @param taskClass the class for which its wait is reported
- * @param duration how long it holds its room at the {@linkplain Speeds speed} 1, or {@link
+ * @param duration how long it holds its capacity at the {@linkplain Speeds speed} 1, or {@link
  *     Trace#NEVER}
- * @param pinnedTo the name of its instance, if no scheduler has a choice. Such a task takes room,
- *     and counts in no other figure
+ * @param pinnedTo the name of its instance, if no scheduler has a choice. Such a task takes
+ *     capacity, and counts in no other figure
  */
 public record TraceTask(
     String name,

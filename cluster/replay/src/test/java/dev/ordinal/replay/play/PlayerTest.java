@@ -122,7 +122,7 @@ class PlayerTest {
     }
   }
 
-  /** Waiting work keeps its order, so only tasks that arrive together race for free room. */
+  /** Waiting work keeps its order, so only tasks that arrive together race for free capacity. */
   @Test
   void rivalsConflictAndTheSeedRepeatsIt() {
     Trace trace =

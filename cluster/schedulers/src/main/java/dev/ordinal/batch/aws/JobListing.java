@@ -26,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Serves ListJobs. */
 final class JobListing {
-  /** One page reads at most so many jobs, if it searches the archive. */
+  /** One page reads at most this many jobs, if it searches the archive. */
   private static final int READ_MAX = 10_000;
 
   /** The most jobs that a filter sorts by age. Each page reads them all. */

@@ -158,7 +158,7 @@ public final class JobState {
     return counts.paused;
   }
 
-  /** How many tasks use room. Stopping ones do until they have stopped. */
+  /** How many tasks use capacity. Stopping ones do until they have stopped. */
   public int present() {
     return counts.started + counts.stopping;
   }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param task the ID of its last start; null if there was none, or its row is no longer needed
  * @param starts the number of starts
- * @param pausedUntil null: it waits only for room, if it waits
+ * @param pausedUntil null: it waits only for capacity, if it waits
  * @param exit how its last attempt has ended, or why it never started; null: not yet
  * @param cancellation null unless somebody has asked for the end of this task alone
  * @param attainedMillis the service of its ended attempts; only counted for a custom scheduler
@@ -42,7 +42,7 @@ public record JobTask(
    *
    * <ul>
    *   <li>HELD becomes WAITING when its dependencies succeed, and FAILED when one fails.
-   *   <li>WAITING becomes STARTED when it gets room, and HELD when a dependency is rerun.
+   *   <li>WAITING becomes STARTED when it gets capacity, and HELD when a dependency is rerun.
    *   <li>STARTED becomes STOPPING when its gang breaks, it is cancelled, or its job is ending.
    *   <li>Both become SUCCEEDED, WAITING or FAILED when the attempt has stopped.
    * </ul>
@@ -64,7 +64,7 @@ public record JobTask(
     return state == other;
   }
 
-  /** Whether it uses room on its instance, as far as is known. */
+  /** Whether it uses capacity on its instance, as far as is known. */
   public boolean isPresent() {
     return is(State.STARTED) || is(State.STOPPING);
   }

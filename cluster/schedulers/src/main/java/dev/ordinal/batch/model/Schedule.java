@@ -34,7 +34,7 @@ public record Schedule(
   /** The most that the clocks of two right machines differ by. */
   private static final Duration SKEW_MAX = Duration.ofMinutes(1);
 
-  /** The longest name, which leaves room for the time in the name of a run. */
+  /** The longest name, which leaves space for the time in the name of a run. */
   private static final int NAME_LENGTH_MAX = 80;
 
   private static final DateTimeFormatter TIME =

@@ -42,7 +42,7 @@ public record TaskSettings(
     implements TaskSettingsBuilder.With {
   public static final TaskSettings NONE = TaskSettingsBuilder.builder().build();
 
-  /** The default strategy. It packs tasks tightly, to leave room for large ones. */
+  /** The default strategy. It packs tasks tightly, to leave capacity for large ones. */
   public static final String STRATEGY_USUAL = "binpack:memory";
 
   private static final String JOB_VARIABLE = "ORDINAL_JOB";

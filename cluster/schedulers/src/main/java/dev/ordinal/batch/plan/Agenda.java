@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * Knows which slices of a cluster's jobs need a review, and which jobs can be archived or deleted.
  */
 public final class Agenda {
-  /** So many ended jobs stay in memory, if they have at most so many tasks. */
+  /** This many ended jobs stay in memory, if they have at most this many tasks. */
   private static final int RECENT_JOBS = 1_000;
 
   private static final int RECENT_TASKS = 10_000;

@@ -237,7 +237,7 @@ public record JobReview(
 
   /**
    * Returns whether a task ends the attempt of its gang. A preempted one does so at once, so that
-   * the others free their room too.
+   * the others free their capacity too.
    */
   private boolean breaksGang(JobTask part) {
     return switch (part.state()) {

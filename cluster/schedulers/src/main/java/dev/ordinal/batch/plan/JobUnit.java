@@ -78,7 +78,7 @@ public record JobUnit(ResolvedJob resolved, int number) {
     return job().request().gang() ? job().parts() : List.of(resolved.state().part(number));
   }
 
-  /** Returns whether it only lacks room. */
+  /** Returns whether it only lacks capacity. */
   public boolean isReady() {
     return job().isOpen() && parts().stream().allMatch(JobTask::isReady);
   }

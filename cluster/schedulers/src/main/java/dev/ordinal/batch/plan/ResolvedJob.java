@@ -34,7 +34,7 @@ public record ResolvedJob(JobState state, ResolvedTask task) {
     return task.rules().inGroup(job().group());
   }
 
-  /** Returns how many tasks wait for room. Those that pause do not. */
+  /** Returns how many tasks wait for capacity. Those that pause do not. */
   public int waiting() {
     return job().isOpen() ? state.count(JobTask.State.WAITING) - state.paused() : 0;
   }

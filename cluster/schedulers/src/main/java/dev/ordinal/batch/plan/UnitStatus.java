@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * their ends.
  *
  * @param live its tasks that have not stopped, by rank
- * @param reservation the room on which it will start; null unless it is starting
+ * @param reservation the capacity on which it will start; null unless it is starting
  * @param attainedMillis its service, without an attempt that still runs
  */
 public record UnitStatus(
@@ -84,12 +84,12 @@ public record UnitStatus(
         .orElse(this);
   }
 
-  /** Returns whether it has room, or has reserved it. */
+  /** Returns whether it has capacity, or has reserved it. */
   public boolean isPlaced() {
     return phase == Phase.RUNNING || phase == Phase.STARTING;
   }
 
-  /** Returns the room of each task, if it {@link #isPlaced}. */
+  /** Returns the capacity of each task, if it {@link #isPlaced}. */
   public List<Slot> slots() {
     if (reservation != null) {
       return reservation.slots();

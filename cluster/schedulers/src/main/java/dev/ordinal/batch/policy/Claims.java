@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Keeps the room that a job has won from other schedulers. */
+/** Keeps the capacity that a job has won from other schedulers. */
 final class Claims {
   private static final Comparator<Terms> BY_RANK =
       Comparator.comparingInt(Terms::precedence).thenComparingInt(Terms::priority);
@@ -38,8 +38,8 @@ final class Claims {
 
   /**
    * Returns the claimed jobs that must stay, because an earlier one on lesser terms could not win
-   * that room. That job could lose the room to the other scheduler, and the three would stop each
-   * other for ever.
+   * that capacity. That job could lose the capacity to the other scheduler, and the three would
+   * stop each other for ever.
    */
   static List<Job> defended(Collection<Job> order) {
     Map<Terms, Double> oldest = new HashMap<>();

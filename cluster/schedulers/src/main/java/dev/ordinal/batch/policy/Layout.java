@@ -18,7 +18,7 @@ import java.util.function.ToDoubleBiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Gives the usable room to one job after the other. */
+/** Gives the usable capacity to one job after the other. */
 final class Layout {
   private final @Nullable ToDoubleBiFunction<Job, Instance> preference;
   private final Map<String, Job> holders;
@@ -84,7 +84,7 @@ final class Layout {
     hosts.values().forEach(this::updateUnused);
   }
 
-  /** Returns the earlier job that takes the room of a running one. */
+  /** Returns the earlier job that takes the capacity of a running one. */
   Optional<Job> successor(Job job) {
     return hostsOf(job).stream()
         .flatMap(host ->
@@ -115,7 +115,7 @@ final class Layout {
     undecided.remove(job);
   }
 
-  /** Frees the room of a running job. */
+  /** Frees the capacity of a running job. */
   void remove(Job job) {
     for (Host host : hostsOf(job)) {
       host.undecided.remove(job);
@@ -124,7 +124,7 @@ final class Layout {
     undecided.remove(job);
   }
 
-  /** Finds and takes new room for a job. It returns an instance for each task, or none. */
+  /** Finds and takes new capacity for a job. It returns an instance for each task, or none. */
   List<Instance> place(Job job) {
     // The state does not show where a constrained job can run, so a suspension could be in vain.
     if (job.getConstrained() && unused.firstFit(job).isEmpty()) {

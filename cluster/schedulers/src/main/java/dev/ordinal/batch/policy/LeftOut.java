@@ -10,14 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides what becomes of the jobs that get no room in a plan. It gets all jobs in their order. One
- * that only the work of others keeps out joins the cluster's queue.
+ * Decides what becomes of the jobs that get no capacity in a plan. It gets all jobs in their order.
+ * One that only the work of others keeps out joins the cluster's queue.
  */
 final class LeftOut {
-  /** So many jobs of one share and rank queue at a time. */
+  /** This many jobs of one share and rank queue at a time. */
   private static final int QUEUED_MAX = 100;
 
-  /** So many of those may have one size. */
+  /** This many of those may have one size. */
   private static final int QUEUED_ALIKE_MAX = 10;
 
   private static final int REASONS_MAX = 100;

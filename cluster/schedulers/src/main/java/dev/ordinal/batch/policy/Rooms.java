@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Computes with the room of one instance. */
+/** Computes with the free capacity of one instance. */
 final class Rooms {
   private Rooms() {}
 
@@ -24,7 +24,7 @@ final class Rooms {
     return without(room, need, gpusFor(room, need));
   }
 
-  /** Returns what the present tasks of a job leave of the room of this instance. */
+  /** Returns what the present tasks of a job leave of the free capacity of this instance. */
   static Room without(Room room, Job job, Instance instance) {
     Room left = room;
     for (Place place : job.getPlacesList()) {
@@ -44,7 +44,7 @@ final class Rooms {
     return left.build();
   }
 
-  /** A task gets the fullest GPUs that have room. */
+  /** A task gets the fullest GPUs that have capacity. */
   private static List<Integer> gpusFor(Room room, Need need) {
     return IntStream.range(0, room.getGpusCount())
         .filter(at -> room.getGpus(at) >= need.getGpuMilli())
@@ -54,7 +54,7 @@ final class Rooms {
         .toList();
   }
 
-  /** Returns how many of a job's tasks an instance takes if it has this room. */
+  /** Returns how many of a job's tasks an instance takes if it has this capacity. */
   static int capacity(Instance instance, Room room, Job job) {
     Need need = job.getNeed();
     boolean suits =

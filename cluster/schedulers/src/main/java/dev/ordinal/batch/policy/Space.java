@@ -19,7 +19,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A scratch copy of the room of all instances, for one plan. */
+/** A scratch copy of the free capacity of all instances, for one plan. */
 final class Space {
   private final List<Instance> instances;
   private final Function<Instance, Room> initial;
@@ -76,7 +76,7 @@ final class Space {
     return choose(job, slots(job));
   }
 
-  /** Returns each instance once for each of the job's tasks that it has room for. */
+  /** Returns each instance once for each of the job's tasks that it has capacity for. */
   Stream<Instance> slots(Job job) {
     int first = passed.getOrDefault(job.getNeed(), 0);
     while (first < instances.size()

@@ -33,11 +33,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Suspends and moves the jobs of one plan, and reserves their room for its successors. The
- * reservations commit no later than the stops, so no other scheduler sees that room as free.
+ * Suspends and moves the jobs of one plan, and reserves their capacity for its successors. The
+ * reservations commit no later than the stops, so no other scheduler sees that capacity as free.
  */
 final class Handover {
-  /** A plan may search in vain for so many shapes. Each search may look at all instances. */
+  /** A plan may search in vain for this many shapes. Each search may look at all instances. */
   private static final int FAILURES_MAX = 100;
 
   private static final int ROUNDS_MAX = 10;
@@ -47,7 +47,7 @@ final class Handover {
   private final ClusterSnapshot snapshot;
   private final Refusals refusals;
 
-  /** Holds the IDs of the jobs that the plan has started on free room. */
+  /** Holds the IDs of the jobs that the plan has started on free capacity. */
   private final Set<String> started;
 
   /** Holds the steps that reserve, by the ID of their job. */
@@ -70,16 +70,16 @@ final class Handover {
   }
 
   /**
-   * Decides who gets which room.
+   * Decides who gets which capacity.
    *
-   * @param starts those that have found no free room
+   * @param starts those that have found no free capacity
    * @param earlier the scheduler's tasks that are stopping already
    */
   void plan(
       List<Decision> suspensions, List<Decision> moves, List<Decision> starts, List<Task> earlier) {
     List<Decision> suspending = new ArrayList<>(suspensions);
     List<Decision> moving = new ArrayList<>(moves);
-    // A job that is refused stays, so the others must be planned again without its room.
+    // A job that is refused stays, so the others must be planned again without its capacity.
     for (int round = 1; !planRound(suspending, moving, starts, earlier); round++) {
       if (round == ROUNDS_MAX) {
         Stream.concat(
@@ -141,7 +141,7 @@ final class Handover {
             .toList());
   }
 
-  /** Removes the moves that lack room, and returns whether there was none. */
+  /** Removes the moves that lack capacity, and returns whether there was none. */
   private boolean reserveAll(SuccessorPlanner planner, List<Decision> moves) {
     reserving.clear();
     for (Decision move : moves) {
@@ -232,7 +232,9 @@ final class Handover {
                 && keepsTarget(draft, step.decision, step.reservation)));
   }
 
-  /** A job gives up its room only if no other task has come to its target, or its successor's. */
+  /**
+   * A job gives up its capacity only if no other task has come to its target, or its successor's.
+   */
   private boolean keepsTarget(Draft draft, Decision job, Reservation target) {
     return !(job.status().isPlaced() || named.contains(job.id()))
         || target.instances().stream().allMatch(id -> hasNoNewTask(draft, id));

@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
  * Limits what one scheduler can make the store write, at one manager.
  *
  * @param tasks counts the tasks that it suspends or moves
- * @param handovers counts the plans that reserve the room of those, as each takes a lease
+ * @param handovers counts the plans that reserve the capacity of those, as each takes a lease
  * @param reservations counts the other starts that reserve or preempt, which take one too
  * @param repeatedPreemptions counts those that preempt for a job that it has suspended before
  */

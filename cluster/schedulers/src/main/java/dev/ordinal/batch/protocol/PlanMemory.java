@@ -15,7 +15,7 @@ import java.util.Set;
  * stops.
  */
 final class PlanMemory {
-  /** A unit remembers its latest successors, up to so many. */
+  /** A unit remembers its latest successors, up to this many. */
   static final int SUCCESSORS_MAX = 100;
 
   private final SetMultimap<String, String> successors = LinkedHashMultimap.create();
@@ -44,7 +44,8 @@ final class PlanMemory {
   }
 
   /**
-   * Returns whether a unit has claimed its room. The claim ends with that reservation or attempt.
+   * Returns whether a unit has claimed its capacity. The claim ends with that reservation or
+   * attempt.
    */
   boolean keepsClaim(UnitStatus status, boolean hasReservation) {
     boolean runs = status.phase() == UnitStatus.Phase.RUNNING;

@@ -23,7 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** Decides which starts of one plan may reserve and preempt, after they have found no room. */
+/** Decides which starts of one plan may reserve and preempt, after they have found no capacity. */
 final class PlanPreemption implements Dispatcher.Requests {
   private final ClusterStore store;
   private final String cluster;
@@ -35,7 +35,7 @@ final class PlanPreemption implements Dispatcher.Requests {
   private final List<JobUnit> asked = new ArrayList<>();
   private final Map<Shape, Boolean> fitsElsewhere = new HashMap<>();
 
-  /** Holds the jobs of which a unit has asked, or awaits its room. */
+  /** Holds the jobs of which a unit has asked, or awaits its capacity. */
   private final Set<String> groups = new HashSet<>();
 
   PlanPreemption(
@@ -88,7 +88,7 @@ final class PlanPreemption implements Dispatcher.Requests {
     return Objects.requireNonNull(blocked.get(owner));
   }
 
-  /** A choice of instances is no reason to stop others while free room would do. */
+  /** A choice of instances is no reason to stop others while free capacity would do. */
   private boolean wouldPreemptNeedlessly(Decision start, Turn turn) {
     Catalog seen = store.latest();
     return !start.instances().isEmpty()
@@ -99,7 +99,8 @@ final class PlanPreemption implements Dispatcher.Requests {
   }
 
   /**
-   * Charges the requests that have changed something, and returns the owners that will get room.
+   * Charges the requests that have changed something, and returns the owners that will get
+   * capacity.
    */
   Set<String> finish() {
     Reservations after = ReservationRows.in(store.latest(), cluster);

@@ -47,7 +47,7 @@ final class Refusals {
     add(job, Refusal.Cause.CONFLICT, "Another transaction has changed it, or has taken its room.");
   }
 
-  /** Refuses a suspension or move whose successor gets no room. */
+  /** Refuses a suspension or move whose successor gets no capacity. */
   void addLostSuccessor(String job, String successor) {
     add(
         job,

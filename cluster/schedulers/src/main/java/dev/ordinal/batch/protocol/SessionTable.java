@@ -17,13 +17,13 @@ import java.util.concurrent.CompletableFuture;
 public final class SessionTable implements AutoCloseable {
   static final int SESSIONS_MAX = 100;
 
-  /** The copies of one scheduler may have so many calls under way. */
+  /** The copies of one scheduler may have this many calls under way. */
   static final int CALLS_MAX = 16;
 
   static final int CALLS_A_SECOND = 200;
   static final int ITEMS_A_SECOND = 20_000;
 
-  /** A session ends after so long without a call. A plan that takes longer is stale. */
+  /** A session ends after this long without a call. A plan that takes longer is stale. */
   static final Duration IDLE_MAX = Duration.ofMinutes(15);
 
   private static final Duration TICK = Duration.ofSeconds(1);
@@ -61,7 +61,7 @@ public final class SessionTable implements AutoCloseable {
     this.realm = realm;
   }
 
-  /** Makes a call with so many items, after the delay that the scheduler's rates demand. */
+  /** Makes a call with this many items, after the delay that the scheduler's rates demand. */
   <T> T call(Touched.Name scheduler, int items, Call<T> call) throws InterruptedException {
     Entry entry = enter(scheduler);
     try {

@@ -93,13 +93,14 @@ final class StateFeed {
             seen.fleet(cluster),
             each -> instances.add(each.id()),
             each -> instances.add(each.id()));
-    // A task that has replaced an equal one changes no free room, but may change the usable room.
+    // A task that has replaced an equal one changes no free capacity, but may change the usable
+    // capacity.
     batch.changes().stream()
         .flatMap(change -> change.assignments().stream())
         .filter(each -> each.cluster().equals(cluster))
         .forEach(each -> {
           instances.add(each.instance());
-          // A reservation hides the room that becomes free under it, although a job may get it.
+          // A reservation hides the capacity that becomes free under it, although a job may get it.
           if (ReservationRows.in(seen, cluster).on(each.instance()).stream()
               .anyMatch(Reservation::waits)) {
             log.repeat(StateLog.Subject.instance(each.instance()), seen.order());

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * any cursor are found without a look at the others, and a snapshot is the same as all changes.
  */
 final class StateLog {
-  /** A part of a state ends after so many bytes in binary form. */
+  /** A part of a state ends after this many bytes in binary form. */
   private static final int PART_BYTES = 512 << 10;
 
   /** A cursor that has missed more removals gets a snapshot. */

@@ -222,7 +222,7 @@ final class UnitIndex {
     }
   }
 
-  /** Shows the hidden slices of a job, as far as there is room. */
+  /** Shows the hidden slices of a job, as far as there is capacity. */
   private void reveal(Catalog seen, String name) {
     ResolvedJob job = ownJob(seen, name).orElse(null);
     for (int index = 0; job != null && index < job.job().sliceCount(); index++) {

@@ -8,8 +8,8 @@ import java.util.List;
  *
  * @param id the {@code startedBy} of its tasks
  * @param token the token of the request that started it
- * @param failedInstances ARNs of the instances that have no room for the daemon, or where it keeps
- *     failing
+ * @param failedInstances ARNs of the instances that have no capacity for the daemon, or where it
+ *     keeps failing
  */
 public record DaemonDeployment(
     String id,
@@ -28,7 +28,7 @@ public record DaemonDeployment(
     PENDING,
     RUNNING,
     /**
-     * The daemon ran on every instance with room, and new instances get it too. Or another
+     * The daemon ran on every instance with capacity, and new instances get it too. Or another
      * deployment has replaced this one.
      */
     COMPLETED

@@ -13,10 +13,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param starts by deployment ID: the instances that lack their daemon, each with the text from
  *     which the new task's ID is derived. Schedulers that see the same state start the same task
- * @param crowded the IDs of the instances where the newest daemon would start if it had room
+ * @param crowded the IDs of the instances where the newest daemon would start if it had capacity
  * @param stops tasks to replace, and daemons of drained instances
  * @param isUnderway whether the deployment is not complete
- * @param failed the IDs of instances that have no room for the daemon, or where it keeps failing
+ * @param failed the IDs of instances that have no capacity for the daemon, or where it keeps
+ *     failing
  * @param reason why they lack the daemon; null: there are none
  */
 public record DaemonPlan(

@@ -163,8 +163,8 @@ public final class EnvironmentReview {
   }
 
   /**
-   * Whether the deployment waits for an instance. It does not wait where there is no room, unless
-   * it has not proved healthy yet, nor where the daemon pauses.
+   * Whether the deployment waits for an instance. It does not wait where there is no capacity,
+   * unless it has not proved healthy yet, nor where the daemon pauses.
    */
   private boolean isAwaited(String place, boolean isStarting) {
     boolean isNew = rollout.fallback().isPresent() && !rollout.progress().isProven();
@@ -179,7 +179,9 @@ public final class EnvironmentReview {
         > 0;
   }
 
-  /** Whether the newest daemon has room, if need be in place of an older one that runs there. */
+  /**
+   * Whether the newest daemon has capacity, if need be in place of an older one that runs there.
+   */
   private boolean hasRoom(String place) {
     List<Task> present = present(place);
     return present.isEmpty()

@@ -141,7 +141,7 @@ final class DaemonPlanner {
         .toList();
   }
 
-  /** Whether {@code starts} has a task of the newest deployment, on an instance with room. */
+  /** Whether {@code starts} has a task of the newest deployment, on an instance with capacity. */
   private boolean isStarting(List<Starts> starts) {
     String newest = service.deployments().getFirst().id();
     return starts.stream()

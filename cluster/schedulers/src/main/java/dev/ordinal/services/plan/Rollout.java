@@ -103,7 +103,7 @@ public final class Rollout {
    * The deployment of the next task on an instance that has none; empty: the start must wait.
    *
    * @param there all earlier tasks of that instance
-   * @param hasRoom whether a task of the newest deployment has room there
+   * @param hasRoom whether a task of the newest deployment has capacity there
    */
   Optional<String> next(List<Task> there, boolean hasRoom) {
     Optional<String> next =
@@ -121,8 +121,8 @@ public final class Rollout {
   }
 
   /**
-   * Whether {@code instance} has room for {@code need} once a task that uses {@code before} on the
-   * GPUs {@code gpuIds} has ended.
+   * Whether {@code instance} has capacity for {@code need} once a task that uses {@code before} on
+   * the GPUs {@code gpuIds} has ended.
    */
   public static boolean fits(Instance instance, Need before, List<String> gpuIds, Need need) {
     Free free = instance.free();

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 /**
  * The next step for a service.
  *
- * @param starts in this order, as long as there is room
+ * @param starts in this order, as long as there is capacity
  * @param stops tasks to stop, at most 100 in one step
  * @param state the state of the service
  * @param needed the IDs of older deployments that still count
@@ -34,7 +34,7 @@ public record ServicePlan(
     PAUSING,
     /** Its tasks keep ending. */
     FAILING,
-    /** New tasks lack room or an attribute on the instances of the tasks they would replace. */
+    /** New tasks lack capacity or an attribute on the instances of the tasks they would replace. */
     CROWDED,
     /** Its limits allow no task to be replaced. */
     STUCK,

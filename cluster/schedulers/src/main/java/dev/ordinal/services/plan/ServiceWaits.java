@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * starts, so all copies of the scheduler record the same reason.
  *
  * @param tasks of the service, including stopped ones
- * @param registered the instances of the cluster, without the room that others have reserved
+ * @param registered the instances of the cluster, without the capacity that others have reserved
  */
 public record ServiceWaits(
     Service service,

@@ -54,7 +54,7 @@ final class UnhealthyTasks {
   }
 
   /**
-   * Those that are not needed beside so many healthy tasks. The oldest stay up to the desired
+   * Those that are not needed beside this many healthy tasks. The oldest stay up to the desired
    * count. Those on trial stay only up to the minimum, so that their failures show early.
    */
   List<Task> surplus(long healthy) {
@@ -123,7 +123,7 @@ final class UnhealthyTasks {
 
   /**
    * Whether the task is young, and of a revision that has never completed its deployment. The age
-   * matters because a deployment that lacks room can stay open for months.
+   * matters because a deployment that lacks capacity can stay open for months.
    */
   static boolean isOnTrial(ManagedService managed, Task task, Health health) {
     return managed.service().isOfNewest(task)

@@ -38,7 +38,7 @@ public record ZoneBalance(ServiceDemand demand, Situation situation) {
         .map(Instance::id);
   }
 
-  /** Whether a zone has too few of the running tasks, whether it has room or not. */
+  /** Whether a zone has too few of the running tasks, whether it has capacity or not. */
   public boolean isUneven(List<Task> tasks) {
     return situation.instances().values().stream()
         .filter(each -> each.takesTasks() && each.isAgentConnected())

@@ -116,7 +116,7 @@ class ServicePlannerTest {
             new Moment(NOW.millis() - time.toMillis()));
   }
 
-  /** It has ended by itself now, after so long. */
+  /** It has ended by itself now, after this long. */
   private static Task.Progress ended(Duration time, int exitCode) {
     TaskReport.OfContainer end =
         new TaskReport.OfContainer("site", TaskStatus.STOPPED, exitCode, null, List.of());
@@ -134,7 +134,7 @@ class ServicePlannerTest {
             ManagedService.of(service), DEMAND, tasks, _ -> DEMAND.need(), situation);
   }
 
-  /** So many tasks of the newest deployment; none: no start at all. */
+  /** This many tasks of the newest deployment; none: no start at all. */
   private static List<Starts> fresh(Service service, int count) {
     return count == 0 ? List.of() : List.of(new Starts.Anywhere(newest(service), count));
   }

@@ -46,8 +46,7 @@ public final class Judge {
   public void committed(JournalRecord whole) {
     List<Change> changes =
         whole.changes().stream().filter(each -> each.key().text().startsWith("ecs/")).toList();
-    JournalRecord record =
-        whole.withChanges(changes);
+    JournalRecord record = whole.withChanges(changes);
     order = record.order().value();
     timeline.add(record);
     stored.apply(record);

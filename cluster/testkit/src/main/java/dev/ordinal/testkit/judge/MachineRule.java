@@ -108,7 +108,9 @@ enum MachineRule {
     }
   },
 
-  /** The store calls a task stopped, and frees its room, only after its containers have exited. */
+  /**
+   * The store calls a task stopped, and frees its capacity, only after its containers have exited.
+   */
   ENDED {
     @Override
     Optional<String> stored(Task task, Evidence seen) {

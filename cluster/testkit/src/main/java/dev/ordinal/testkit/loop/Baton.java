@@ -20,7 +20,9 @@ final class Baton {
   private static final Executor NEXT_LOOK =
       CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, Runnable::run);
 
-  /** A holder that is blocked at so many looks in a row waits for something that cannot happen. */
+  /**
+   * A holder that is blocked at this many looks in a row waits for something that cannot happen.
+   */
   private static final int BLOCKED_LOOKS_MAX = 200;
 
   private final Supplier<Thread> runEvents;

@@ -24,7 +24,7 @@ public final class EventLoop implements AutoCloseable {
   /** The wall clock at the start, unless the test chooses another time. */
   public static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
 
-  /** A wait of the test fails if nothing but polls has run for so long. */
+  /** A wait of the test fails if nothing but polls has run for this long. */
   private static final Duration FUTILE_AFTER = Duration.ofHours(2);
 
   private final long seed;

@@ -3,7 +3,7 @@ package dev.ordinal.testkit.store;
 import dev.ordinal.client.Lease;
 import dev.ordinal.client.internal.loop.SerialExecutor;
 import dev.ordinal.client.internal.loop.Transport;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.common.Host;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;

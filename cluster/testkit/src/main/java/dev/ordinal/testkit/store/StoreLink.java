@@ -19,7 +19,7 @@ final class StoreLink {
   private static final long LATENCY_NANOS_MIN = 100_000;
   private static final long LATENCY_NANOS_MAX = 1_000_000;
 
-  /** One message in so many takes so many times as long, which lets others overtake it. */
+  /** One message in this many is slower by the same factor, which lets others overtake it. */
   private static final int SLOW = 16;
 
   private final EventLoop loop;

@@ -32,7 +32,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Custom schedulers beside the shipped one. The instance has room for two tasks. */
+/** Custom schedulers beside the shipped one. The instance has capacity for two tasks. */
 @OrdinalTest
 class JobPolicyTest {
   private static final JobSpec SHIPPED = JobSpec.of("work", 1);
@@ -55,7 +55,7 @@ class JobPolicyTest {
     return plan;
   }
 
-  /** Asks only when it sees room, so it is slower than the shipped scheduler. */
+  /** Asks only when it sees capacity, so it is slower than the shipped scheduler. */
   private static JobPlan startInFreeRoom(SchedulerState state) {
     return state.instances().values().stream().anyMatch(each -> each.getFree().getCpu() > 0)
         ? startAll(state)

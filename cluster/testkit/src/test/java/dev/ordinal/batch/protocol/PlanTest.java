@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** Single plans of a custom scheduler. Each of two instances has room for two small tasks. */
+/** Single plans of a custom scheduler. Each of two instances has capacity for two small tasks. */
 @OrdinalTest
 class PlanTest {
   private static final JobSpec SMALL = JobSpec.of("small", 1).withScheduler("mine");

@@ -34,7 +34,7 @@ class ReservationFindingsTest {
         .contains("It waits for 3 preempted tasks to stop.")
         .doesNotContain("reserved for", "made no room", "3 tasks to stop");
     all.job("late", "c256", 1, 0);
-    assertThat(why("late")).contains("Room is reserved for " + name);
+    assertThat(why("late")).contains("Capacity is reserved for " + name);
   }
 
   @ParameterizedTest

@@ -28,7 +28,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** Which waiting task gets room, and how long it waits. */
+/** Which waiting task gets capacity, and how long it waits. */
 @OrdinalTest
 class ProvisioningQueueTest {
   private static final String HIGH = tag("ordinal:precedence", "500");
@@ -87,7 +87,7 @@ class ProvisioningQueueTest {
         .containsExactlyInAnyOrder("a", "a", "b", "b");
   }
 
-  /** The only manager is frozen, so the queue has not used the room yet. */
+  /** The only manager is frozen, so the queue has not used the capacity yet. */
   @Test
   void aNewRequestPassesOnlyLowerRanks() {
     cluster.addInstance(InstanceSpec.of(512, 100));

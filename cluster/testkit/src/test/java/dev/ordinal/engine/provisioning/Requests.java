@@ -23,7 +23,7 @@ record Requests(SimulatedCluster cluster) {
     }
   }
 
-  /** Adds one instance with so many CPU units, and fills it with tasks of 256. */
+  /** Adds one instance with this many CPU units, and fills it with tasks of 256. */
   List<String> fill(int cpu) {
     cluster.addInstance(InstanceSpec.of(cpu, 1_000));
     List<String> ids = ids(run("c256", ", 'count': " + cpu / 256));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A service scales and is deployed while ceilings, rivals and lost machines take its room. */
+/** A service scales and is deployed while ceilings, rivals and lost machines take its capacity. */
 @Tag("cluster")
 class ShortOfRoomIT {
   enum Shortage {

@@ -26,13 +26,13 @@ import java.util.Set;
 
 /** The steps of operators, of time, and of faults. */
 record Operating(World world, Product product, Reference model, Reference.Settings settings) {
-  /** The reservations of a scheduler that is gone end within so many seconds. */
+  /** The reservations of a scheduler that is gone end within this many seconds. */
   private static final int RESERVATION_SECONDS = 125;
 
   /** No step takes longer, except one that skips time. */
   private static final long STEP_MILLIS_MAX = 900_000;
 
-  /** A new manager stops no task at its limit for so long. Skipped time does not count. */
+  /** A new manager stops no task at its limit for this long. Skipped time does not count. */
   private static final Duration MANAGER_GRACE = Duration.ofSeconds(11);
 
   Operating(World world) {
@@ -206,7 +206,7 @@ record Operating(World world, Product product, Reference model, Reference.Settin
     int _ = world.cluster.store().forget(new Moment(world.now()), UnrecordedEnds::new);
   }
 
-  /** A large ended job pushes the others into the archive, which may have no room for them. */
+  /** A large ended job pushes the others into the archive, which may have no capacity for them. */
   void archiveJobs() {
     if (world.oneIn(2)) {
       settings.hasTinyArchive = true;

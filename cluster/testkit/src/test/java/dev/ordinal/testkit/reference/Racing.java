@@ -15,7 +15,7 @@ import java.util.List;
 record Racing(World world) {
   private static final Duration LATE_REPORT = Duration.ofMillis(100);
 
-  /** Covers the shutdown, and the room that services keep for their replacements. */
+  /** Covers the shutdown, and the capacity that services keep for their replacements. */
   private static final int REBOOT_SECONDS = 180;
 
   /** A program ends by itself, and is told to stop before its agent has reported that. */

@@ -20,20 +20,20 @@ public record Scenario(long seed, List<Step> steps) {
   /** An operation with at least this weight is part of every scenario. */
   private static final int COMMON_WEIGHT = 5;
 
-  /** One of so many seeds has a {@link Rogue}, which sends its plans after every few steps. */
+  /** One of this many seeds has a {@link Rogue}, which sends its plans after every few steps. */
   private static final int ROGUE_SEEDS = 8;
 
   private static final int ROGUE_STEPS = 4;
 
   /**
-   * One of so many seeds has policies of {@code arrange} and {@code fill}. Half of them are
+   * One of this many seeds has policies of {@code arrange} and {@code fill}. Half of them are
    * crowded.
    */
   private static final int POLICY_SEEDS = 4;
 
   private static final int CROWDED_STEPS = 60;
 
-  /** An odd seed that is not crowded has a step of {@link Racing} after so many others. */
+  /** An odd seed that is not crowded has a step of {@link Racing} after this many others. */
   private static final int RACE_STEPS = 16;
 
   private static final int SHRINKING_RUNS_MAX = 150;

@@ -240,7 +240,7 @@ final class World implements AutoCloseable {
     return Optional.of(choices.toList()).filter(all -> !all.isEmpty()).map(this::oneOf);
   }
 
-  /** Promises less for so many seconds. */
+  /** Promises less for this many seconds. */
   void disturb(long seconds) {
     model.disturbUntil(Math.max(model.calmFrom(), now() + seconds * 1000));
   }

@@ -152,7 +152,12 @@ class SimulatedStoreTest {
     OrderId second = put("b").orThrow().order();
     assertThat(client.timeline().at(loop.now().minus(Duration.ofDays(1))).order()).isEqualTo(first);
     List<String> values = new ArrayList<>();
-    client.admin().read(new JournalRange(OrderId.NONE, second, List.of()), TTL, each ->
+    client
+        .admin()
+        .read(
+            new JournalRange(OrderId.NONE, second, List.of()),
+            TTL,
+            each ->
                 values.add(
                     client
                         .snapshot(Consistency.at(each.order()))

@@ -52,7 +52,7 @@ public final class Contest {
   private static final int RETRIES = 1_000_000;
   private static final List<String> TEAMS = List.of("red", "blue");
 
-  /** Preemption has ended after so long without one. Schedulers pause for up to a minute. */
+  /** Preemption has ended after this long without one. Schedulers pause for up to a minute. */
   private static final Duration QUIET = Duration.ofSeconds(90);
 
   private final Stage stage;

@@ -16,7 +16,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/** Jobs and gangs of several priorities, which need more room than there is. Some are cancelled. */
+/**
+ * Jobs and gangs of several priorities, which need more capacity than there is. Some are cancelled.
+ */
 final class JobWork implements Work {
 
   /** The prefix of the names of gangs. */

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 final class PulseLoad implements AutoCloseable {
   private static final long PERIOD_MILLIS = 20;
 
-  /** A subscriber may begin at a random replica. With so many, a replica rarely has none. */
+  /** A subscriber may begin at a random replica. With this many, a replica rarely has none. */
   private static final int SUBSCRIBERS = 15;
 
   private final List<FaultedStore.Client> clients = new ArrayList<>();

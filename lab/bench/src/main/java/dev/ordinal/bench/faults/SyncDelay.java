@@ -75,7 +75,7 @@ final class SyncDelay implements AutoCloseable {
     }
   }
 
-  /** From now on each sync takes so much longer, also those that wait already. */
+  /** From now on each sync takes this much longer, also those that wait already. */
   void set(Duration delay) {
     delayNanos = delay.toNanos();
   }

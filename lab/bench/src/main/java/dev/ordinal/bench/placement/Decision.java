@@ -8,7 +8,7 @@ import java.util.Map;
 
 /**
  * What a scheduler commits at a time. The ends take effect first, because the placements may use
- * their room.
+ * their capacity.
  *
  * @param position the position of the cache that it was made on
  */

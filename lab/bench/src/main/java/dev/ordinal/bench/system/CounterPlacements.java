@@ -18,7 +18,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.IntStream;
 
-/** Placements by counters and alternatives: the store takes the first node that still has room. */
+/**
+ * Placements by counters and alternatives: the store takes the first node that still has capacity.
+ */
 final class CounterPlacements extends OrdinalPlacements {
   /** Each repeats the row, so more would cost more than they gain. */
   private static final int ALTERNATIVES = 3;

@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** Every verb with its options, from the same declarations as {@code --help}. */
 final class CommandReference {
-  /** An option that so many verbs share is described once. */
+  /** An option that this many verbs share is described once. */
   private static final int COMMON_FROM = 8;
 
   private static final String SERVER = "ordinal server";

@@ -24,8 +24,8 @@ import java.util.List;
 /**
  * A cluster in a store, and the view of a scheduler that reads it now.
  *
- * <p>The end of a task only frees room, which cannot harm a plan. So schedulers learn of it while
- * they think, and only placements outdate what they have read. This matters with {@link
+ * <p>The end of a task only frees capacity, which cannot harm a plan. So schedulers learn of it
+ * while they think, and only placements outdate what they have read. This matters with {@link
  * dev.ordinal.demo.model.Detection#JOURNAL}, where any commit would be a conflict.
  */
 public final class Cell {

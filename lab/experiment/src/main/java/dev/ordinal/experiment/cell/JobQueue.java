@@ -19,7 +19,7 @@ final class JobQueue {
    * The next job.
    *
    * @param plan placements for those of its open tasks that fit
-   * @param held whether the scheduler reserves the room before it thinks
+   * @param held whether the scheduler reserves the capacity before it thinks
    */
   record Turn(Job job, List<NodeChoice> plan, boolean held) {}
 

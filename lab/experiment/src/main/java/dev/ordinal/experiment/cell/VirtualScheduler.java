@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 /**
  * A scheduler whose decisions take virtual time. It handles one job at a time: it reads the
  * cluster, thinks, commits its plan, and keeps refused tasks for another attempt. After some
- * attempts it may reserve the room before it thinks; all schedulers see that.
+ * attempts it may reserve the capacity before it thinks; all schedulers see that.
  */
 final class VirtualScheduler {
   /** The limit of the Omega paper. */

@@ -52,7 +52,9 @@ public final class PlacementLoad {
   private final Tally tally;
   private final Deque<Batch> queue = new ArrayDeque<>();
 
-  /** Tasks that fitted nowhere while transactions in flight, which may still fail, held room. */
+  /**
+   * Tasks that fitted nowhere while transactions in flight, which may still fail, held capacity.
+   */
   private final List<PendingTask> deferred = new ArrayList<>();
 
   /** Work from the client's threads: one answer for each transaction, and the mirror's events. */
@@ -150,7 +152,7 @@ public final class PlacementLoad {
     if (inFlight > 0) {
       deferred.add(task);
     } else {
-      tally.unplaced(task, () -> "no node has room");
+      tally.unplaced(task, () -> "it fits on no node");
     }
   }
 

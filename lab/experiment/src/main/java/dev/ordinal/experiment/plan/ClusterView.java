@@ -75,7 +75,7 @@ public final class ClusterView {
     return free[node.position()][index(resource)];
   }
 
-  /** Whether the placement's node and devices have room for it. */
+  /** Whether the placement's node and devices have capacity for it. */
   public boolean fits(Placement placement) {
     List<NodeResource> lacking = new ArrayList<>();
     placement.forEachClaim((resource, amount) -> {

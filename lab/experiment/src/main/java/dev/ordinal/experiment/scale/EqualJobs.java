@@ -11,7 +11,7 @@ import java.util.List;
 /**
  * Equal jobs for equal instances, as in HashiCorp's Two Million Container Challenge. A task needs
  * 50 thousandths of a core and 30 MiB; its 10 MB of disk are left out, as nodes have no disks here.
- * The instances always have room for 10 % more tasks.
+ * The instances always have capacity for 10 % more tasks.
  *
  * @param tasks of each job
  */

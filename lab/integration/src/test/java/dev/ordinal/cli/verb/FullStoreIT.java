@@ -198,7 +198,7 @@ class FullStoreIT {
   }
 
   private StoreSpace spaceAtLeader() {
-    return client.health(store.addresses().get(store.awaitLeader() - 1)).orElseThrow().space();
+    return client.admin().status(store.addresses().get(store.awaitLeader() - 1)).space();
   }
 
   private int run(String... words) {

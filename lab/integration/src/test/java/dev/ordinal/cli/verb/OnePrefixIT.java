@@ -82,7 +82,8 @@ class OnePrefixIT {
           Subscription.class,
           Lease.class,
           Lock.class,
-          Admin.class, Retention.class,
+          Admin.class,
+          Retention.class,
           Timeline.class,
           AccessControl.class,
           Membership.class);
@@ -92,7 +93,6 @@ class OnePrefixIT {
       List.of(
           "Membership.",
           "AccessControl.change(",
-          
           "AccessControl.force(",
           "AccessControl.revoke(",
           "Retention.setPolicy(",
@@ -234,10 +234,9 @@ class OnePrefixIT {
     Snapshot snapshot = client.snapshot();
     assertThat(snapshot.getAsync(KEY).join()).isPresent();
     assertThat(snapshot.getAllAsync(List.of(KEY)).join()).containsKey(KEY);
-    
-    
+
     assertThat(snapshot.scan(KeyRange.prefix("app/"), 1)).isNotEmpty();
-    
+
     assertThat(snapshot.count(KeyRange.prefix("app/"))).isPositive();
     try (Mirror partial = client.mirrorExcept(Key.of("app/"), Key.of("app/~"))) {
       client.transact(partial, OnePrefixIT::readsAll).orThrow();
@@ -264,7 +263,9 @@ class OnePrefixIT {
                 .build())
         .orThrow();
     Lease lease = client.leaseFor(LONG);
- client.transact(view -> writesAll(calls.of(TransactionView.class, view), counter, lease)).orThrow();
+    client
+        .transact(view -> writesAll(calls.of(TransactionView.class, view), counter, lease))
+        .orThrow();
     client.transact(view -> readsAll(calls.of(TransactionView.class, view))).orThrow();
     client.transactAsync(view -> writesAll(view, counter, lease)).join().orThrow();
     assertThat(client.holders(POOL, KeyRange.prefix("app/"))).hasSize(1);
@@ -272,8 +273,8 @@ class OnePrefixIT {
     try (Mirror mirror = client.mirror(PREFIXES)) {
       client.transact(mirror, OnePrefixIT::readsAll).orThrow();
       client.transact(mirror, view -> writesAll(view, counter, lease)).orThrow();
- }
- lease.close();
+    }
+    lease.close();
   }
 
   private static boolean writesAll(TransactionView view, Key counter, Lease lease) {
@@ -287,7 +288,7 @@ class OnePrefixIT {
     view.deleteHolders(POOL, KeyRange.prefix("app/"));
     view.setCapacity(POOL, "cpu", 1);
     view.allocate(task, VALUE, Tenure.limited(LONG), demand);
-    
+
     view.allocate(task, VALUE, demand);
     view.reallocate(task, demand);
     view.reallocate(task, KeyRange.prefix(POOL), demand);
@@ -411,13 +412,15 @@ class OnePrefixIT {
   private static void asksAboutTheStore(OrdinalClient client) {
     OrderId last = client.timeline().retained().latest().order();
     assertThat(client.timeline().at(last)).isEqualTo(client.timeline().at(Instant.MAX));
-    client.admin().read(new JournalRange(OrderId.of(last.value() - 1), last, PREFIXES), LONG, _ -> {});
+    client
+        .admin()
+        .read(new JournalRange(OrderId.of(last.value() - 1), last, PREFIXES), LONG, _ -> {});
     String address = client.addresses().getFirst();
     OrderId current = client.admin().status(address).current();
     assertThat(client.admin().status(address, current).node()).isEqualTo(1);
     assertThat(client.admin().retention().status().node()).isEqualTo(1);
     assertThat(client.admin().retention().status(address).node()).isEqualTo(1);
-    
+
     assertThat(client.admin().access().rules().identity()).isEqualTo("app");
     assertThat(client.figures()).isNotNull();
     assertThat(client.admin().status(address).commitTimes().total()).isPositive();
@@ -425,7 +428,8 @@ class OnePrefixIT {
       assertThat(client.admin().leases().describe(own.id()).orElseThrow().ttl()).isEqualTo(LONG);
     }
     assertThatThrownBy(client.admin().leases()::ids).hasMessageContaining("may not administer");
-    assertThatThrownBy(client.admin().membership()::list).hasMessageContaining("may not administer");
+    assertThatThrownBy(client.admin().membership()::list)
+        .hasMessageContaining("may not administer");
   }
 
   @Test

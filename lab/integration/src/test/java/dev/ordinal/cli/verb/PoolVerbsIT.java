@@ -326,7 +326,8 @@ class PoolVerbsIT {
         .contains("p/task/1 needs the pool p/node/a", "before the first commit");
     commit(Transaction.blind().createPool(A, cpu(3)));
     run(revert);
-    assertThat(row(TASK).allocations()).containsExactly(new Allocation(A, cpu(3), Allocation.Kind.ORDINARY));
+    assertThat(row(TASK).allocations())
+        .containsExactly(new Allocation(A, cpu(3), Allocation.Kind.ORDINARY));
     assertThat(refused("revert p/node/ --to " + without)).contains("p/node/a would be deleted");
   }
 
@@ -338,7 +339,8 @@ class PoolVerbsIT {
 
     assertThat(refused("revert p/task/ --to " + then))
         .contains("p/node/a would use 4 of cpu, but have only 2");
-    assertThat(row(OTHER).allocations()).containsExactly(new Allocation(A, cpu(4), Allocation.Kind.ORDINARY));
+    assertThat(row(OTHER).allocations())
+        .containsExactly(new Allocation(A, cpu(4), Allocation.Kind.ORDINARY));
   }
 
   @Test

@@ -6,7 +6,6 @@ import dev.ordinal.client.ClientBuilder;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.admin.AccessRule;
-import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.server.testing.AccessChanges;
 import dev.ordinal.server.testing.TestCluster;
 import dev.ordinal.server.testing.TokenMint;

@@ -23,7 +23,8 @@ class TenantQuotaIT {
   private static final Key NODE = Key.of("pool/node");
   private static final Key TASK = Key.of("task/a");
   private static final Amounts FOUR = Amounts.of("cpu", 4);
-  private static final AccessRule GRANT = new AccessRule.Grant("team", AccessRule.Right.ALLOCATE, Key.of("pool/"));
+  private static final AccessRule GRANT =
+      new AccessRule.Grant("team", AccessRule.Right.ALLOCATE, Key.of("pool/"));
 
   @Test
   void aTeamChargesItsQuotaButCannotRaiseIt(@TempDir Path folder) {

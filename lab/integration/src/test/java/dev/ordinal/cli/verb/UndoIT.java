@@ -198,7 +198,7 @@ class UndoIT {
       assertThat(run(diff + " --json")).containsOnlyOnce("\"timeToLive\":true");
       assertThat(run(remedy)).contains("1 changed");
       assertThat(client.snapshot().get(key).orElseThrow())
-.matches(row -> row.lease().isEmpty() && !row.hasTimeToLive());
+          .matches(row -> row.lease().isEmpty() && !row.hasTimeToLive());
     }
     for (String remedy : List.of("revert t/ --expiring --to " + good, "import " + file)) {
       try (Lease lease = client.lease(Duration.ofHours(1))) {
@@ -371,7 +371,9 @@ class UndoIT {
 
   private static KeyDifference difference(Key key, @Nullable Content before, Content after) {
     return new KeyDifference(
-        key, before == null ? null : KeyContent.permanent(Stored.of(before)), KeyContent.permanent(Stored.of(after)));
+        key,
+        before == null ? null : KeyContent.permanent(Stored.of(before)),
+        KeyContent.permanent(Stored.of(after)));
   }
 
   private static OrderId put(Key key, Tenure tenure) {

@@ -411,7 +411,11 @@ class LeastRightsIT {
                   .asString("")
                   .equals("RUNNING"));
 
-      var _ = client.admin().access().change(List.of(), List.of(new AccessRule.Member("worker", "worker")));
+      var _ =
+          client
+              .admin()
+              .access()
+              .change(List.of(), List.of(new AccessRule.Member("worker", "worker")));
 
       await().until(() -> call("worker", "DescribeTasks", asked).toString().contains(DENIED));
       ok("wide", "StopTask", "{'cluster': 'prod', 'task': '%s'}".formatted(started));
@@ -461,7 +465,8 @@ class LeastRightsIT {
     AccessRule.Right right = writes ? AccessRule.Right.WRITE : AccessRule.Right.READ;
     var _ =
         client
-            .admin().access()
+            .admin()
+            .access()
             .change(
                 List.of(
                     new AccessRule.Grant(key, right, Key.of(prefix)),

@@ -108,7 +108,8 @@ class TeamPropertyIT {
         cluster
             .store()
             .client()
-            .admin().access()
+            .admin()
+            .access()
             .change(
                 List.of(new AccessRule.Grant("speech", AccessRule.Right.WRITE, right)), List.of());
     await().untilAsserted(() -> ok("speech", "CreateService", guest));

@@ -161,7 +161,11 @@ class AwsServicesIT {
     receive(aws, "late", 0);
     newInstance();
     try (OrdinalClient client = OrdinalClient.builder(first.storeAddresses()).build()) {
-      var _ = client.admin().retention().moveFloor(client.admin().retention().status().range().current());
+      var _ =
+          client
+              .admin()
+              .retention()
+              .moveFloor(client.admin().retention().status().range().current());
     }
     String kept = newInstance();
 

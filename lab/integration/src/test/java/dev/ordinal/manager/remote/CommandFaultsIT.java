@@ -9,7 +9,7 @@ import dev.ordinal.batch.model.Job;
 import dev.ordinal.blox.BloxMain;
 import dev.ordinal.cli.OrdinalMain;
 import dev.ordinal.client.Key;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.ecscli.EcsCliMain;
 import dev.ordinal.manager.access.Rights;

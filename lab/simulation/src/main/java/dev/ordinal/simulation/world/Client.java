@@ -31,7 +31,7 @@ final class Client implements Asker {
    */
   private record Operation(long ticket, List<Payload> commands, Sight sight) {}
 
-  /** Everything through a slot, and what was acknowledged before a moment, but for so much. */
+  /** Everything through a slot, and what was acknowledged before a moment, but for this much. */
   private record Sight(long slot, long since, long missingMax) {}
 
   private final Clients clients;

@@ -8,7 +8,7 @@ import java.util.List;
 
 /** Makes things go wrong, as often as the conditions say, until it is told to stop. */
 final class Nemesis {
-  /** One crash in so many damages a state. */
+  /** One crash in this many damages a state. */
   private static final int DAMAGES = 8;
 
   private final WorldContext context;

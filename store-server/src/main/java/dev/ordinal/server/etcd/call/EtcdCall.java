@@ -133,7 +133,9 @@ public final class EtcdCall<R> {
     return flow.isOpen(TrafficClass.INTERACTIVE);
   }
 
-  /** Runs {@code step} on a read thread when there is room for an answer, unless the call ends. */
+  /**
+   * Runs {@code step} on a read thread when there is capacity for an answer, unless the call ends.
+   */
   public void inPool(TrafficClass traffic, Runnable step) {
     backend.pool().run(traffic, flow, () -> run(step));
   }
@@ -196,7 +198,9 @@ public final class EtcdCall<R> {
     }
   }
 
-  /** Counts heap until the call ends. Throws {@link EtcdFailure} if the port has no room for it. */
+  /**
+   * Counts heap until the call ends. Throws {@link EtcdFailure} if the port has no capacity for it.
+   */
   public void hold(long bytes) {
     if (bytes > 0 && !flow.connection().account().hasRoom(bytes)) {
       throw EtcdError.TOO_MANY_REQUESTS.failure();

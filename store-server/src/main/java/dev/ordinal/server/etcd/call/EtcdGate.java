@@ -1,7 +1,7 @@
 package dev.ordinal.server.etcd.call;
 
 import com.google.rpc.Code;
-import dev.ordinal.client.tls.CertificateRefused;
+import dev.ordinal.client.internal.tls.CertificateRefused;
 import dev.ordinal.server.access.Demand;
 import dev.ordinal.server.access.RequiredRight;
 import dev.ordinal.server.auth.AuditLog;

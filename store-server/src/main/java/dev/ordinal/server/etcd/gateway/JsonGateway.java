@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
 public final class JsonGateway implements SharedPort.Http {
   private static final Logger LOG = LoggerFactory.getLogger(JsonGateway.class);
 
-  /** The largest request in base64, with room for the JSON around it. */
+  /** The largest request in base64, with space for the JSON around it. */
   private static final int BODY_BYTES_MAX = 3 << 20;
 
   /** Requests that may wait on one connection for the answer to an earlier one. */

@@ -42,7 +42,7 @@ public final class EtcdKeys {
     return new KeyRange(start, end.compareTo(start) < 0 ? start : end);
   }
 
-  /** Whether {@code range} has room for exactly one key, its start. */
+  /** Whether {@code range} has capacity for exactly one key, its start. */
   public static boolean isOneKey(KeyRange range) {
     byte[] start = range.start().bytes();
     Key end = range.end();

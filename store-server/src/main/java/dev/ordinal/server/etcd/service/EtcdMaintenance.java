@@ -128,7 +128,7 @@ public final class EtcdMaintenance {
     call.answer(response.build());
   }
 
-  /** The only alarm is a full store. It ends by itself when there is room again. */
+  /** The only alarm is a full store. It ends by itself when there is space again. */
   private void alarm(AlarmRequest request, EtcdCall<AlarmResponse> call) {
     AlarmResponse.Builder response = AlarmResponse.newBuilder().setHeader(backend.header());
     switch (request.getAction()) {

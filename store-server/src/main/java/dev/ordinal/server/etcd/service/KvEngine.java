@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * pinned snapshot.
  */
 public final class KvEngine {
-  /** An answer holds so much of its rows. That is more than the largest row. */
+  /** An answer holds this much of its rows. That is more than the largest row. */
   private static final long HELD_BYTES_MAX = 2 << 20;
 
   private final EtcdBackend backend;

@@ -1,6 +1,6 @@
 package dev.ordinal.server.rpc.auth;
 
-import dev.ordinal.client.tls.CertificateRefused;
+import dev.ordinal.client.internal.tls.CertificateRefused;
 import dev.ordinal.server.access.IdentityRights;
 import dev.ordinal.server.auth.Authorizer;
 import dev.ordinal.server.auth.Principal;

@@ -21,7 +21,7 @@ import java.util.concurrent.ScheduledExecutorService;
 
 /**
  * The service {@code ordinal.backup.v1.Backup}. Its streams build a message in the read pool, and
- * only when the caller has room for it.
+ * only when the caller has capacity for it.
  */
 public final class BackupService extends BackupGrpc.BackupImplBase {
   /** Each keeps a copy of all leases until it has sent them. */

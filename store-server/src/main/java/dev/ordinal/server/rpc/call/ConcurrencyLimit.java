@@ -10,7 +10,8 @@ import io.grpc.stub.ServerCallStreamObserver;
 
 /**
  * Admission control: limits the concurrent calls of one kind. An admitted call is never refused for
- * lack of room later. Each connection also has a small reserve, so that others cannot starve it.
+ * lack of capacity later. Each connection also has a small reserve, so that others cannot starve
+ * it.
  */
 public final class ConcurrencyLimit {
   /** The reserve of a connection is the limit divided by this. */

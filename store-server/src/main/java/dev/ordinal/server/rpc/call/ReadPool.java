@@ -39,7 +39,7 @@ public final class ReadPool implements AutoCloseable {
   }
 
   /**
-   * Runs {@code read}, which builds and sends one message, when {@code flow} has room. It is
+   * Runs {@code read}, which builds and sends one message, when {@code flow} has capacity. It is
    * dropped if the call ends first.
    */
   public void run(TrafficClass traffic, CallFlow flow, Runnable read) {

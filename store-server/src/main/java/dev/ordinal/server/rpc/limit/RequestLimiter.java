@@ -50,7 +50,7 @@ public final class RequestLimiter extends ServerStreamTracer.Factory {
   /** For all other requests. The largest is a keep-alive with 4096 lease IDs. */
   private static final int SMALL_BYTES_MAX = 64 << 10;
 
-  /** Room for the largest request and some smaller ones. */
+  /** Capacity for the largest request and some smaller ones. */
   private static final long UNFINISHED_BYTES_MAX = 2L * BYTES_MAX;
 
   /** Smaller requests usually arrive in one piece, and are not counted. */

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.ordinal.client.tls.Encryption;
+import dev.ordinal.client.internal.tls.Encryption;
 import dev.ordinal.proto.etcd.WatchCreateRequest;
 import dev.ordinal.proto.etcd.WatchGrpc;
 import dev.ordinal.proto.etcd.WatchRequest;

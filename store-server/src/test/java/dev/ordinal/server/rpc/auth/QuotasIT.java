@@ -170,7 +170,7 @@ class QuotasIT {
         });
   }
 
-  /** On two connections: one has no room for so many. */
+  /** On two connections: one has no capacity for so many. */
   @Test
   void callsUnderWay() {
     String address = cluster.addresses().getFirst();

@@ -107,7 +107,15 @@ public final class Shown {
       List<Allocated> held = stored.demands().stream().map(Allocated::of).toList();
       return switch (stored.content()) {
         case Counter counter -> new Entry(name, null, counter, null, null, null, modifiedAt);
-        case Value value -> new Entry(name, Bytes.of(value.toBytes()), null, null, held.isEmpty() ? null : held, null, modifiedAt);
+        case Value value ->
+            new Entry(
+                name,
+                Bytes.of(value.toBytes()),
+                null,
+                null,
+                held.isEmpty() ? null : held,
+                null,
+                modifiedAt);
       };
     }
   }

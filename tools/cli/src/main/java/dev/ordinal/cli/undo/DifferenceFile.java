@@ -107,7 +107,8 @@ final class DifferenceFile implements AutoCloseable {
   }
 
   private static @Nullable KeyContent readSide(DataInputStream in) throws IOException {
-    Stored stored = switch (in.readByte()) {
+    Stored stored =
+        switch (in.readByte()) {
           case ABSENT -> null;
           case COUNTER -> Stored.of(new Counter(in.readLong(), in.readLong(), in.readLong()));
           case POOL -> Stored.ofPool(in.readUTF());

@@ -83,7 +83,12 @@ public final class ExpiringKeys {
     Set<Key> expired = new HashSet<>();
     for (long after = then.value(); after < now.value(); after += ORDERS_A_READ) {
       OrderId through = OrderId.of(Math.min(now.value(), after + ORDERS_A_READ));
-      client.admin().read(new JournalRange(OrderId.of(after), through, prefixes), READ_TIMEOUT, record -> {
+      client
+          .admin()
+          .read(
+              new JournalRange(OrderId.of(after), through, prefixes),
+              READ_TIMEOUT,
+              record -> {
                 progress.run();
                 expiredBy(record).forEach(key -> collect(key, expired, past));
               });

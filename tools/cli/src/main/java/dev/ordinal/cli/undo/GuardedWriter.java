@@ -34,7 +34,7 @@ public final class GuardedWriter {
    */
   private static final int ATTEMPTS_MAX = 8;
 
-  /** Leaves room for the labels and the session. */
+  /** Leaves space for the labels and the session. */
   private static final int BYTES_MAX = Transaction.BYTES_MAX - (4 << 10);
 
   /** The rules of access, and the rows that tell the winners of an election apart. */
@@ -240,7 +240,11 @@ public final class GuardedWriter {
 
   private boolean changesPool(Operation operation) {
     return switch (operation) {
-      case Operation.ResizePool _, Operation.SetCapacity _, Operation.ClosePool _, Operation.OpenPool _ -> KeyContent.pool(expected.get(operation.key())) != null;
+      case Operation.ResizePool _,
+          Operation.SetCapacity _,
+          Operation.ClosePool _,
+          Operation.OpenPool _ ->
+          KeyContent.pool(expected.get(operation.key())) != null;
       default -> false;
     };
   }

@@ -95,14 +95,13 @@ public record KeyContent(Stored stored, long lease, long ttlMillis) {
 
   /** {@code side} with other allocations. Only a value has any. */
   static @Nullable KeyContent holding(@Nullable KeyContent side, List<Demand> held) {
-    return side != null && side.stored.isValue() ? new KeyContent(side.stored.holding(held), side.lease, side.ttlMillis)
+    return side != null && side.stored.isValue()
+        ? new KeyContent(side.stored.holding(held), side.lease, side.ttlMillis)
         : side;
   }
 
   static List<Demand> withoutReservations(@Nullable KeyContent side) {
-    return allocations(side).stream()
-        .filter(Predicate.not(Demand::isReserving))
-        .toList();
+    return allocations(side).stream().filter(Predicate.not(Demand::isReserving)).toList();
   }
 
   /** Two times to live are the same, because a row does not tell their length. */

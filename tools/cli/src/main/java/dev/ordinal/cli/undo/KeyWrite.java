@@ -120,7 +120,10 @@ record KeyWrite(KeyDifference difference, Map<Key, PoolPlan> plans) {
     return difference.before() != null
         && !(content(difference.before()) instanceof Counter
             && content(difference.after()) instanceof Counter)
-        && !(content(difference.before()) instanceof Value && content(difference.after()) instanceof Value && (KeyContent.pool(difference.before()) == null) == (KeyContent.pool(difference.after()) == null));
+        && !(content(difference.before()) instanceof Value
+            && content(difference.after()) instanceof Value
+            && (KeyContent.pool(difference.before()) == null)
+                == (KeyContent.pool(difference.after()) == null));
   }
 
   private List<Operation> setPool(Pool pool) {
@@ -160,7 +163,9 @@ record KeyWrite(KeyDifference difference, Map<Key, PoolPlan> plans) {
       return Operation.put(difference.key(), value, tenure);
     }
     Demand[] demands =
-        KeyContent.allocations(difference.after()).stream().map(this::demand).toArray(Demand[]::new);
+        KeyContent.allocations(difference.after()).stream()
+            .map(this::demand)
+            .toArray(Demand[]::new);
     return Operation.allocate(difference.key(), value, tenure, demands);
   }
 

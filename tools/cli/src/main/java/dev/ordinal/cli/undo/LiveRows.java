@@ -1,6 +1,6 @@
 package dev.ordinal.cli.undo;
-import dev.ordinal.cli.print.Stored;
 
+import dev.ordinal.cli.print.Stored;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.admin.LeaseTrace;

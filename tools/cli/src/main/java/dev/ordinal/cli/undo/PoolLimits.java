@@ -4,9 +4,6 @@ import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Pool;
-import dev.ordinal.client.Value;
-import dev.ordinal.client.admin.ReplicaStatus;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The limits of pools and allocations. An import checks them before it writes anything. */
@@ -18,9 +15,10 @@ public final class PoolLimits {
 
   /** Throws {@link IllegalArgumentException} if the store would refuse {@code line}. */
   public static void check(RowLines.Line line) {
-    if (line.content() instanceof Value value) {
-      require(line.key(), "allocations", value.allocations().size(), Demand.PER_ROW_MAX);
-      value.pool().ifPresent(pool -> checkPool(line.key(), pool));
+    require(line.key(), "allocations", line.stored().demands().size(), Demand.PER_ROW_MAX);
+    Pool pool = line.stored().pool();
+    if (pool != null) {
+      checkPool(line.key(), pool);
     }
   }
 

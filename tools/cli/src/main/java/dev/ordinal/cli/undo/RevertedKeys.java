@@ -1,6 +1,6 @@
 package dev.ordinal.cli.undo;
-import dev.ordinal.cli.print.Stored;
 
+import dev.ordinal.cli.print.Stored;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.admin.LeaseTrace;
@@ -72,7 +72,8 @@ public final class RevertedKeys {
         untraced.add(change.key());
         return;
       }
-      wanted = KeyContent.permanent(Stored.of(LiveRows.unclaimed(counter, past.claimed().getAsLong())));
+      wanted =
+          KeyContent.permanent(Stored.of(LiveRows.unclaimed(counter, past.claimed().getAsLong())));
     }
     if (leftAlone != null && (past.claimed().orElse(0) != 0 || present.claimed().orElse(0) != 0)) {
       leased.add(change.key());

@@ -207,9 +207,7 @@ public final class RowLines {
   private static Stored stored(JsonNode line) {
     if (line.has("value")) {
       Stored value = Stored.of(Value.of(bytes(line.get("value"), "the value")));
-      return line.has("allocations")
-          ? value.holding(allocations(line.get("allocations")))
-          : value;
+      return line.has("allocations") ? value.holding(allocations(line.get("allocations"))) : value;
     }
     if (line.has("allocations")) {
       throw new IllegalArgumentException("only a line with a value can have allocations");
@@ -274,7 +272,8 @@ public final class RowLines {
     }
     boolean isClosed = flag(pool, "a pool", "closed");
     if (!flag(pool, "a pool", "exclusive")) {
-      return Stored.ofPool(PoolText.write(capacity, Amounts.of(use), reserved, allocations, isClosed));
+      return Stored.ofPool(
+          PoolText.write(capacity, Amounts.of(use), reserved, allocations, isClosed));
     }
     if (!capacity.equals(Amounts.NONE) || !used.equals(Amounts.NONE)) {
       throw new IllegalArgumentException(

@@ -31,12 +31,11 @@ record AccessChangeView(
     return switch (rule) {
       case AccessRule.Enforced() -> "access control is on";
       case AccessRule.Grant grant -> words(AccessView.Grant.of(grant));
-      
+
       case AccessRule.Member(String role, String identity) -> identity + " has role " + role;
       case AccessRule.TokenKey(String name, _) -> "token key " + name;
       case AccessRule.IssuerKey(String issuer, String name, _, _) ->
           (name.isEmpty() ? "a token key" : "token key " + name) + " of " + issuer;
-      
     };
   }
 

@@ -82,7 +82,9 @@ public final class AccessVerb {
       if (!ignoresMissing) {
         return change(store, access -> access.revoke(rules, force));
       }
-      return change(store, access -> force ? access.force(List.of(), rules) : access.change(List.of(), rules));
+      return change(
+          store,
+          access -> force ? access.force(List.of(), rules) : access.change(List.of(), rules));
     }
   }
 
@@ -182,8 +184,7 @@ public final class AccessVerb {
     return change(
         role,
         access -> {
-          role.clusters.check(
-              access, rules);
+          role.clusters.check(access, rules);
           AccessChange done = access.change(rules, List.of());
           role.clusters.warnings(access, role.role).forEach(role::say);
           return done;

@@ -27,7 +27,10 @@ record AccessView(
   record Grant(String role, String right, Shown.Bytes prefix) {
     static Grant of(AccessRule.Grant grant) {
       Key prefix = grant.prefix();
-      return new Grant(grant.role(), grant.right().name().toLowerCase(Locale.ROOT), Shown.Bytes.of(prefix == null ? new byte[0] : prefix.toBytes()));
+      return new Grant(
+          grant.role(),
+          grant.right().name().toLowerCase(Locale.ROOT),
+          Shown.Bytes.of(prefix == null ? new byte[0] : prefix.toBytes()));
     }
 
     String keys() {
@@ -52,7 +55,6 @@ record AccessView(
         case AccessRule.TokenKey(String name, _) -> tokenKeys.add(name);
         case AccessRule.IssuerKey(String issuer, String name, _, String audience) ->
             issuerKeys.add(new IssuerKey(issuer, name, audience));
-        
       }
     }
     boolean enforced = rules.contains(new AccessRule.Enforced());

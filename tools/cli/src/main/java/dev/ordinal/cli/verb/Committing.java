@@ -67,11 +67,7 @@ final class Committing {
     return switch (outcome) {
       case Outcome.Committed done ->
           new Shown(
-              "committed",
-              done.order().value(),
-              groups(done.groups()),
-              null,
-              placements(done));
+              "committed", done.order().value(), groups(done.groups()), null, placements(done));
       case Outcome.Refused(var groups, var current) ->
           new Shown("refused", current.value(), groups(groups), null);
       case Outcome.TooOld(_, var current) ->
@@ -113,7 +109,10 @@ final class Committing {
     return switch (outcome) {
       case Outcome.Committed done ->
           "committed at order ID " + done.order() + picks(done) + chosenPools(done);
-      case Outcome.Refused refused -> refused.refusals().stream().map(Committing::explain).collect(Collectors.joining("; ", "refused: ", ""));
+      case Outcome.Refused refused ->
+          refused.refusals().stream()
+              .map(Committing::explain)
+              .collect(Collectors.joining("; ", "refused: ", ""));
       case Outcome.TooOld(var horizon, var current) ->
           "refused: it read before order ID %s, the oldest that can be validated (now at %s)"
               .formatted(horizon, current);
@@ -123,8 +122,11 @@ final class Committing {
       case Outcome.Invalid(var reason) -> "invalid: " + reason;
       case Outcome.NotAccepted(_, var reason) -> "not accepted, nothing changed: " + reason;
       case Outcome.Unknown(var transaction, var reason) ->
-          "unknown, it may have taken effect: " + reason
-              + transaction.map(id -> " (session %d, sequence %d)".formatted(id.session(), id.sequence())).orElse("");
+          "unknown, it may have taken effect: "
+              + reason
+              + transaction
+                  .map(id -> " (session %d, sequence %d)".formatted(id.session(), id.sequence()))
+                  .orElse("");
     };
   }
 
@@ -153,8 +155,7 @@ final class Committing {
   private static String pick(Outcome.Committed committed, int group) {
     return switch (committed.groups().get(group)) {
       case GroupOutcome.Accepted(int alternative) -> "alternative " + alternative;
-      case Refusal why ->
-          "refused (" + explain(why) + ")";
+      case Refusal why -> "refused (" + explain(why) + ")";
       case GroupOutcome.NotJudged() -> "not validated";
     };
   }
@@ -163,7 +164,9 @@ final class Committing {
   static String explain(Refusal why) {
     String by =
         why.reason() instanceof RefusalReason.Conflict conflict && conflict.order().value() != 0
-            ? " at order ID " + conflict.order() + (conflict.session() == 0 ? "" : " by session " + conflict.session())
+            ? " at order ID "
+                + conflict.order()
+                + (conflict.session() == 0 ? "" : " by session " + conflict.session())
             : "";
     return switch (why.reason()) {
       case RefusalReason.Written(Key key, _, _) -> key + " was written" + by;

@@ -143,7 +143,7 @@ public final class ImportVerb extends StoreVerb {
     }
     usesPools = true;
     PoolLimits.check(line);
-    if (line.content() instanceof Value value && value.pool().isPresent()) {
+    if (line.stored().pool() != null) {
       poolsOfFile.add(line.key());
     }
   }

@@ -245,7 +245,9 @@ public final class JournalVerb extends StoreVerb {
     return store.run((client, out) -> {
       OrderId _ = client.snapshot().order(); // The replica that is asked next has then caught up.
       List<String> held =
-          client.admin().retention().status().holds().stream().map(RetentionStatus.Hold::name).toList();
+          client.admin().retention().status().holds().stream()
+              .map(RetentionStatus.Hold::name)
+              .toList();
       var _ = client.admin().retention().release(name);
       if (!held.contains(name)) {
         Optional<String> meant = HoldNames.meant(name, held);

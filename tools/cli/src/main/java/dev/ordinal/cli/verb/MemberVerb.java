@@ -110,7 +110,9 @@ public final class MemberVerb {
     int ask(MemberChange change) {
       return run((client, out) -> {
         MemberVerdict verdict =
-            dryRun ? client.admin().membership().tryOut(change) : client.admin().membership().change(change);
+            dryRun
+                ? client.admin().membership().tryOut(change)
+                : client.admin().membership().change(change);
         out.print(verdict, () -> text(verdict));
         return ExitCode.OK;
       });

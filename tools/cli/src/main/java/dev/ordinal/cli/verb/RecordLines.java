@@ -141,7 +141,8 @@ final class RecordLines implements Subscription.Handler {
                     author.sequence(),
                     Shown.hex(record.digest()).substring(0, 12)));
     record.time().ifPresent(time -> lines.append("  ").append(MomentArgument.text(time)));
-    record.caller()
+    record
+        .caller()
         .ifPresent(
             caller -> lines.append("  by ").append(Printable.of(caller).replace("=", "\\x3d")));
     record

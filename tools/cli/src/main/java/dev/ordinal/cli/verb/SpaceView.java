@@ -5,8 +5,6 @@ import dev.ordinal.cli.print.Printer;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.admin.ReplicaStatus;
 import dev.ordinal.client.admin.StoreSpace;
-import dev.ordinal.client.ReplicaStatus;
-import dev.ordinal.client.StoreSpace;
 import dev.ordinal.common.Printable;
 import dev.ordinal.terminal.Screen;
 import java.time.Duration;
@@ -42,8 +40,8 @@ final class SpaceView {
   static ExitCode setAndShow(OrdinalClient client, Printer out, Store store, @Nullable Long bytes) {
     List<Reply<ReplicaStatus>> replies =
         Reply.withLeader(
-            Reply.ofAll(client, client::status, SpaceView::leads, Duration.ZERO),
-            client::status,
+            Reply.ofAll(client, client.admin()::status, SpaceView::leads, Duration.ZERO),
+            client.admin()::status,
             status -> status);
     Optional<Reply<ReplicaStatus>> leader =
         replies.stream().filter(reply -> reply.answer() != null && leads(reply.answer())).findAny();
@@ -53,9 +51,9 @@ final class SpaceView {
       return Reply.failureOf(replies);
     }
     if (bytes != null) {
-      client.retention().setQuota(bytes);
+      client.admin().retention().setQuota(bytes);
     }
-    StoreSpace space = client.health(leader.get().address()).orElseThrow().space();
+    StoreSpace space = client.admin().status(leader.get().address()).space();
     String text = text(space);
     out.print(Json.of(space), () -> text);
     return ExitCode.OK;

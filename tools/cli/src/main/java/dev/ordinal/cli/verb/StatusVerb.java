@@ -47,12 +47,6 @@ public final class StatusVerb extends StoreVerb {
       description = "Also show each replica's log, its free disk and feature level, and the quota.")
   private boolean verbose;
 
-  private record Answer(ReplicaStatus status, ReplicaHealth health) {
-    static Answer of(OrdinalClient client, String address) {
-      return new Answer(client.status(address), client.health(address).orElseThrow());
-    }
-  }
-
   /** The JSON form of an answer. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   private record Standing(
@@ -68,9 +62,7 @@ public final class StatusVerb extends StoreVerb {
       String featureLevel,
       SpaceView.Json space,
       @Nullable BackupView lastBackup) {
-    static Standing of(Answer answer) {
-      ReplicaStatus status = answer.status();
-      ReplicaStatus health = answer.health();
+    static Standing of(ReplicaStatus status) {
       return new Standing(
           status.node(),
           roleName(status),
@@ -81,21 +73,21 @@ public final class StatusVerb extends StoreVerb {
           status.floor().value(),
           Shown.hex(status.digest()),
           status.figures(),
-          health.featureLevel(),
-          SpaceView.Json.of(health.space()),
-          backupOf(health).orElse(null));
+          status.featureLevel(),
+          SpaceView.Json.of(status.space()),
+          backupOf(status).orElse(null));
     }
   }
 
   @Override
   ExitCode run(OrdinalClient client, Printer out) {
-    Function<String, Answer> question = address -> Answer.of(client, address);
+    Function<String, ReplicaStatus> question = client.admin()::status;
     Duration rest = strict ? store.timeout() : AFTER_THE_LEADER;
-    List<Reply<Answer>> replies =
+    List<Reply<ReplicaStatus>> replies =
         Reply.withLeader(
-            Reply.ofAll(client, question, StatusVerb::leads, rest), question, Answer::status);
+            Reply.ofAll(client, question, StatusVerb::leads, rest), question, status -> status);
     out.print(replies.stream().map(reply -> reply.as(Standing::of)).toList(), () -> text(replies));
-    List<Answer> up = answers(replies);
+    List<ReplicaStatus> up = answers(replies);
     if (up.stream().noneMatch(StatusVerb::leads)) {
       return Reply.failureOf(replies);
     }
@@ -107,35 +99,35 @@ public final class StatusVerb extends StoreVerb {
     return isAnyDown ? ExitCode.REPLICA_DOWN : ExitCode.REFUSED;
   }
 
-  private static List<Answer> answers(List<Reply<Answer>> replies) {
+  private static List<ReplicaStatus> answers(List<Reply<ReplicaStatus>> replies) {
     return replies.stream().map(Reply::answer).filter(Objects::nonNull).toList();
   }
 
-  private static boolean leads(Answer answer) {
-    return answer.status().role() == ReplicaStatus.Role.LEADER;
+  private static boolean leads(ReplicaStatus status) {
+    return status.role() == ReplicaStatus.Role.LEADER;
   }
 
   private static String roleName(ReplicaStatus status) {
     return status.role().name().toLowerCase(Locale.ROOT);
   }
 
-  private static Optional<BackupView> backupOf(ReplicaStatus health) {
-    return health.lastBackup().map(backup -> BackupView.of(backup, Instant.now()));
+  private static Optional<BackupView> backupOf(ReplicaStatus status) {
+    return status.lastBackup().map(backup -> BackupView.of(backup, Instant.now()));
   }
 
-  private void addHealth(ReplicaStatus health, List<String> lines) {
-    if (verbose || health.space().level() != StoreSpace.Level.OK) {
-      lines.add(SpaceView.text(health.space()));
+  private void addHealth(ReplicaStatus status, List<String> lines) {
+    if (verbose || status.space().level() != StoreSpace.Level.OK) {
+      lines.add(SpaceView.text(status.space()));
     }
-    if (verbose || health.lastBackup().isPresent()) {
+    if (verbose || status.lastBackup().isPresent()) {
       lines.add(
-          backupOf(health)
+          backupOf(status)
               .map(BackupView::text)
               .orElse("last backup: none; './ordinal backup save' makes one"));
     }
   }
 
-  private String text(List<Reply<Answer>> replies) {
+  private String text(List<Reply<ReplicaStatus>> replies) {
     Table table = new Table("NODE", "ADDRESS", "ROLE", "ORDER ID", "DIGEST", "MEMORY MIB");
     Table logs =
         new Table(
@@ -148,15 +140,14 @@ public final class StatusVerb extends StoreVerb {
             "DISK FREE MIB",
             "FEATURE LEVEL");
     List<String> lines = new ArrayList<>();
-    for (Reply<Answer> reply : replies) {
-      Answer answer = reply.answer();
-      if (answer == null) {
+    for (Reply<ReplicaStatus> reply : replies) {
+      ReplicaStatus status = reply.answer();
+      if (status == null) {
         table.row("-", reply.address(), reply.refused() ? "refuses" : "down", "-", "-", "-");
         lines.add(Screen.alarm(reply.complaint()));
         continue;
       }
-      ReplicaStatus status = answer.status();
-      ReplicaStatus health = answer.health();
+
       table.row(
           status.node(),
           reply.address(),
@@ -172,8 +163,8 @@ public final class StatusVerb extends StoreVerb {
           log.decidedSlot(),
           log.appliedSlot(),
           log.diskBytes() >> 20,
-          health.space().diskFreeBytes() >> 20,
-          health.featureLevel());
+          status.space().diskFreeBytes() >> 20,
+          status.featureLevel());
     }
     if (answers(replies).stream().noneMatch(StatusVerb::leads)
         && replies.stream().noneMatch(Reply::refused)) {
@@ -181,9 +172,8 @@ public final class StatusVerb extends StoreVerb {
     }
     answers(replies).stream()
         .sorted(Comparator.comparing(answer -> !leads(answer)))
-        .map(Answer::health)
         .findFirst()
-        .ifPresent(health -> addHealth(health, lines));
+        .ifPresent(status -> addHealth(status, lines));
     lines.addFirst(table.text());
     if (verbose) {
       lines.add(1, System.lineSeparator() + logs.text());

@@ -1,8 +1,6 @@
 package dev.ordinal.cli.verb;
 
 import dev.ordinal.client.admin.AccessRule;
-import dev.ordinal.terminal.TextFile;
-import dev.ordinal.client.AccessRule;
 import dev.ordinal.common.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;

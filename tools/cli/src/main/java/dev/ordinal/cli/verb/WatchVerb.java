@@ -49,12 +49,7 @@ public final class WatchVerb extends StoreVerb {
             after == null ? Consistency.linearizable() : Consistency.at(OrderId.of(after)));
     long countMax = count == null ? Long.MAX_VALUE : count;
     RecordLines lines =
-        new RecordLines(
-            out,
-            store::say,
-            RecordLines::changes,
-            countMax,
-            RecordLines.FOR_EVER);
+        new RecordLines(out, store::say, RecordLines::changes, countMax, RecordLines.FOR_EVER);
     boolean first = true;
     while (!follow(lines, client, start, first)) {
       start = showState(client, out);

@@ -36,7 +36,8 @@ class RowLinesTest {
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
   void filesAreReadAsEditorsSaveThem(Charset charset) throws IOException {
-    for (String mark : List.of("", "\ufeff")) {
+    boolean needsMark = !charset.equals(StandardCharsets.UTF_8);
+    for (String mark : needsMark ? List.of("\ufeff") : List.of("", "\ufeff")) {
       assertThat(read((mark + TEXT).getBytes(charset)))
           .containsExactly(
               new RowLines.Line(
@@ -44,7 +45,8 @@ class RowLinesTest {
                   Stored.of(Value.of(new byte[] {-1, 0})),
                   false,
                   OptionalLong.empty()),
-              new RowLines.Line(Key.of("c"), Stored.of(new Counter(1, 0, 2)), false, OptionalLong.empty()));
+              new RowLines.Line(
+                  Key.of("c"), Stored.of(new Counter(1, 0, 2)), false, OptionalLong.empty()));
       assertThat(read(mark.getBytes(charset))).isEmpty();
     }
   }

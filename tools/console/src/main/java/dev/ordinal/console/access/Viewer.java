@@ -100,8 +100,7 @@ public record Viewer(String identity, List<Grant> grants) {
 
   private Stream<Optional<Key>> granted(Right right) {
     return grants.stream()
-        .filter(grant ->
-            grant.right().includes(right))
+        .filter(grant -> grant.right().includes(right))
         .map(grant -> Optional.ofNullable(grant.prefix()));
   }
 

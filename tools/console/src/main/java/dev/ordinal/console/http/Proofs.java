@@ -1,7 +1,7 @@
 package dev.ordinal.console.http;
 
-import dev.ordinal.client.tls.CertificateIdentity;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.CertificateIdentity;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.console.access.Logins;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpHeaders;

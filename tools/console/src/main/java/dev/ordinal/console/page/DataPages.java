@@ -79,7 +79,7 @@ public record DataPages(Sources sources) {
         });
     List<Key> shown = differing.subList(0, Math.min(differing.size(), Comparison.ENTRIES_MAX));
     Map<Key, Row> old = before.getAll(shown);
- Map<Key, Row> now = after.getAll(shown);
+    Map<Key, Row> now = after.getAll(shown);
     List<Comparison.Entry> entries =
         shown.stream()
             .filter(key -> Comparison.differ(old.get(key), now.get(key)))
@@ -98,7 +98,13 @@ public record DataPages(Sources sources) {
     }
     Set<Key> existed = new HashSet<>();
     SortedMap<Key, Boolean> keys = new TreeMap<>();
-    sources.client().admin().read(new JournalRange(one.isBefore(other) ? one : other, one.max(other), prefixes), Authors.TIMEOUT, record -> record.changes().forEach(change -> note(change, existed, keys)));
+    sources
+        .client()
+        .admin()
+        .read(
+            new JournalRange(one.isBefore(other) ? one : other, one.max(other), prefixes),
+            Authors.TIMEOUT,
+            record -> record.changes().forEach(change -> note(change, existed, keys)));
     return keys;
   }
 
@@ -119,19 +125,14 @@ public record DataPages(Sources sources) {
     Key key = request.requiredKey("key");
     request.viewer().require(Right.READ, key);
     Row row = sources.snapshot(request.at()).get(key).orElse(null);
-    ShownContent content =
-        row == null ? null : ShownContent.of(row, ShownContent.WHOLE);
+    ShownContent content = row == null ? null : ShownContent.of(row, ShownContent.WHOLE);
     List<Version> versions = new ArrayList<>();
     while (row != null && versions.size() < VERSIONS_MAX) {
       long order = row.modifiedAt().value();
       Authorship by = author(request.viewer(), key, order);
       try {
         Row prior = sources.snapshot(OptionalLong.of(order - 1)).get(key).orElse(null);
-        versions.add(
-            new Version(
-                order,
-                by,
-                Comparison.ofKey(key, prior, row)));
+        versions.add(new Version(order, by, Comparison.ofKey(key, prior, row)));
         row = prior;
       } catch (OrdinalException e) {
         requireOutOfRange(e);

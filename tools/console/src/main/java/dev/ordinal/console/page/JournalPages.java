@@ -67,17 +67,21 @@ record JournalPages(Sources sources) {
     Deque<JournalLine> found = new ArrayDeque<>();
     boolean isAdministrator = request.viewer().isAdministrator();
     String label = request.text("label");
-    sources.client().admin().read(range,
-        Authors.TIMEOUT,
-        record -> {
- Authorship by = Authorship.of(record).shownTo(isAdministrator);
-          if (by.has(label)) {
-            found.addFirst(JournalLine.of(record, by));
-          }
-          if (found.size() > count) {
-            found.removeLast();
-          }
-        });
+    sources
+        .client()
+        .admin()
+        .read(
+            range,
+            Authors.TIMEOUT,
+            record -> {
+              Authorship by = Authorship.of(record).shownTo(isAdministrator);
+              if (by.has(label)) {
+                found.addFirst(JournalLine.of(record, by));
+              }
+              if (found.size() > count) {
+                found.removeLast();
+              }
+            });
     return List.copyOf(found);
   }
 
@@ -85,16 +89,16 @@ record JournalPages(Sources sources) {
     List<Key> prefixes = request.viewer().partsOf(Right.SUBSCRIBE, Optional.empty());
     long order = request.requiredNumber("order");
     List<JournalRecord> found = new ArrayList<>();
-    if (order > 0 && order <= sources.client().admin().retention().status().range().current().value()) {
+    if (order > 0
+        && order <= sources.client().admin().retention().status().range().current().value()) {
       JournalRange range = new JournalRange(OrderId.of(order - 1), OrderId.of(order), prefixes);
- sources.client().admin().read(range, Authors.TIMEOUT, found::add);
+      sources.client().admin().read(range, Authors.TIMEOUT, found::add);
     }
     return found.stream()
         .map(each ->
             new TransactionPage(
                 order,
-                Authorship.of(each)
-                    .shownTo(request.viewer().isAdministrator()),
+                Authorship.of(each).shownTo(request.viewer().isAdministrator()),
                 changes(each, request.viewer())))
         .findFirst()
         .orElseThrow(() -> Denied.missing("transaction", Long.toString(order)));

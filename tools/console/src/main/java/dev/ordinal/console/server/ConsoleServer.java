@@ -1,9 +1,9 @@
 package dev.ordinal.console.server;
 
 import com.google.common.net.HostAndPort;
-import dev.ordinal.client.tls.Encryption;
-import dev.ordinal.client.tls.HttpTls;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.Encryption;
+import dev.ordinal.client.internal.tls.HttpTls;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.common.ListenFailure;
 import dev.ordinal.console.access.Logins;
 import dev.ordinal.console.http.ConsoleRoutes;

@@ -1,6 +1,6 @@
 package dev.ordinal.console.server;
 
-import dev.ordinal.client.tls.Encryption;
+import dev.ordinal.client.internal.tls.Encryption;
 import dev.ordinal.console.page.ExtraPages;
 import dev.ordinal.local.LocalConsole;
 import dev.ordinal.terminal.CommandLines;

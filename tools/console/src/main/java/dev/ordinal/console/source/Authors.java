@@ -30,7 +30,12 @@ public final class Authors {
   public Optional<Authorship> of(long order, Optional<Key> key) {
     if (order > 0 && authors.getIfPresent(order) == null) {
       try {
-        client.admin().read(new JournalRange(OrderId.of(order - 1), OrderId.of(order), key.stream().toList()), TIMEOUT, record -> authors.put(order, Authorship.of(record)));
+        client
+            .admin()
+            .read(
+                new JournalRange(OrderId.of(order - 1), OrderId.of(order), key.stream().toList()),
+                TIMEOUT,
+                record -> authors.put(order, Authorship.of(record)));
       } catch (OrdinalException e) {
         requireFinal(e);
       }

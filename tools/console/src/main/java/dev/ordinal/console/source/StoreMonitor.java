@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Asks every replica for its status, and remembers the rates of the last minutes. */
 public final class StoreMonitor {
-  /** For the status and the health of one replica together. */
+  /** For the status of one replica. */
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
   private static final Duration HISTORY = Duration.ofMinutes(10);
@@ -108,7 +108,7 @@ public final class StoreMonitor {
     String silent = "%s did not answer within %d s".formatted(address, TIMEOUT.toSeconds());
     return CompletableFuture.supplyAsync(() -> ask(node, address), Thread::startVirtualThread)
         .completeOnTimeout(
-            new ReplicaLine(node, address, null, null, silent),
+            new ReplicaLine(node, address, null, silent),
             TIMEOUT.toMillis(),
             TimeUnit.MILLISECONDS);
   }
@@ -116,10 +116,9 @@ public final class StoreMonitor {
   private ReplicaLine ask(int node, String address) {
     try {
       ReplicaStatus status = client.admin().status(address);
-      return new ReplicaLine(
-          status.node(), address, status, client.health(address).orElseThrow(), null);
+      return new ReplicaLine(status.node(), address, status, null);
     } catch (OrdinalException | IllegalArgumentException e) {
-      return new ReplicaLine(node, address, null, null, e.getMessage());
+      return new ReplicaLine(node, address, null, e.getMessage());
     }
   }
 }

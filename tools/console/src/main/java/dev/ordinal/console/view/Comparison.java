@@ -31,8 +31,7 @@ public record Comparison(int total, List<Entry> entries) {
   /** The most entries that a page shows. */
   public static final int ENTRIES_MAX = 200;
 
-  private static final Fact<Row> ALLOCATIONS =
-      new Fact<>("(allocations)", Comparison::allocations);
+  private static final Fact<Row> ALLOCATIONS = new Fact<>("(allocations)", Comparison::allocations);
 
   /** What happened to a thing. */
   public enum Kind {
@@ -125,11 +124,12 @@ public record Comparison(int total, List<Entry> entries) {
   }
 
   private static @Nullable Content content(@Nullable Row row) {
- return row == null ? null : row.content();
- }
+    return row == null ? null : row.content();
+  }
 
- private static @Nullable String allocations(Row row) {
- return !row.allocations().isEmpty() ? row.allocations().stream()
+  private static @Nullable String allocations(Row row) {
+    return !row.allocations().isEmpty()
+        ? row.allocations().stream()
             .map(each -> KeyNames.of(each.pool()) + ": " + each.amounts())
             .collect(Collectors.joining(", "))
         : null;
@@ -145,9 +145,9 @@ public record Comparison(int total, List<Entry> entries) {
   }
 
   private static JsonNode tree(@Nullable Row row) {
- if (row == null) {
- return MissingNode.getInstance();
- }
+    if (row == null) {
+      return MissingNode.getInstance();
+    }
     ObjectNode facts = JsonMapper.shared().createObjectNode();
     return switch (row.content()) {
       case Counter counter ->
@@ -156,8 +156,7 @@ public record Comparison(int total, List<Entry> entries) {
               .put("bounds", counter.low() + " to " + counter.high());
       case Value value ->
           ShownContent.document(row.key(), value)
-              .orElseGet(
-                  () -> facts.put("value", ShownContent.of(row, ShownContent.WHOLE).text()));
+              .orElseGet(() -> facts.put("value", ShownContent.of(row, ShownContent.WHOLE).text()));
     };
   }
 }

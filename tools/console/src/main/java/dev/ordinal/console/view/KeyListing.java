@@ -105,8 +105,6 @@ public record KeyListing(List<Entry> entries, @Nullable String next) {
 
   private static Entry entry(Row row) {
     return new Entry(
-        KeyNames.of(row.key()),
-        ShownContent.of(row, ShownContent.BRIEF),
-        row.modifiedAt().value());
+        KeyNames.of(row.key()), ShownContent.of(row, ShownContent.BRIEF), row.modifiedAt().value());
   }
 }

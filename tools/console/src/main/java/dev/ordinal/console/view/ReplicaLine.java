@@ -11,11 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param failure why it did not
  */
 public record ReplicaLine(
-    int node,
-    String address,
-    @Nullable ReplicaStatus status,
-    @Nullable ReplicaStatus health,
-    @Nullable String failure) {
+    int node, String address, @Nullable ReplicaStatus status, @Nullable String failure) {
+
   /** What a page shows of it. */
   public record Shown(
       int node,
@@ -45,6 +42,6 @@ public record ReplicaLine(
         order(),
         status.figures().uptimeMillis(),
         status.figures().residentBytes(),
-        health == null ? null : health.space().diskFreeBytes());
+        status.space().diskFreeBytes());
   }
 }

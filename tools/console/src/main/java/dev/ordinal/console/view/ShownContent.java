@@ -75,14 +75,14 @@ public record ShownContent(
   /** What a row holds of a pool. */
   public record ShownAllocation(String pool, String amounts) {
     static List<ShownAllocation> of(Row row) {
- return row.allocations().stream()
+      return row.allocations().stream()
           .map(each -> new ShownAllocation(KeyNames.of(each.pool()), each.amounts().toString()))
           .toList();
     }
   }
 
   public static ShownContent of(Row row, int lengthMax) {
- return switch (row.content()) {
+    return switch (row.content()) {
       case Counter(long value, long low, long high) ->
           new ShownContent(
               Form.COUNTER,
@@ -103,7 +103,8 @@ public record ShownContent(
               null,
               ShownPool.of(row.pool()),
               List.of());
-      case Value value -> document(row.key(), value)
+      case Value value ->
+          document(row.key(), value)
               .map(json -> cut(Form.JSON, written(json, lengthMax), row, lengthMax))
               .orElseGet(() -> plain(row, lengthMax));
     };
@@ -117,8 +118,8 @@ public record ShownContent(
 
   /** Text has no fields that could be hidden one by one, so one secret hides all of it. */
   private static ShownContent plain(Row row, int lengthMax) {
- byte[] bytes = row.value().toBytes();
- if (Redaction.hidesAll(row.key())
+    byte[] bytes = row.value().toBytes();
+    if (Redaction.hidesAll(row.key())
         || Redaction.hasSecret(new String(bytes, StandardCharsets.ISO_8859_1))) {
       return cut(Form.HIDDEN, Redaction.HIDDEN, row, lengthMax);
     }
@@ -139,7 +140,8 @@ public record ShownContent(
     boolean isCut = text.length() > lengthMax;
     return new ShownContent(
         form,
-        isCut ? text.substring(0, lengthMax) : text, row.value().size(),
+        isCut ? text.substring(0, lengthMax) : text,
+        row.value().size(),
         isCut,
         null,
         null,

@@ -57,7 +57,7 @@ public record StoreSample(long millis, List<ReplicaLine> replicas) {
   /** As the leader sees it, or else any replica. */
   public Optional<ReplicaStatus> health() {
     return Stream.concat(leader().stream(), replicas.stream())
-        .map(ReplicaLine::health)
+        .map(ReplicaLine::status)
         .filter(Objects::nonNull)
         .findFirst();
   }

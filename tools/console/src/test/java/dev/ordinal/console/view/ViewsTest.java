@@ -18,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -34,6 +33,7 @@ class ViewsTest {
 
   private static ReplicaLine replica(
       int node, ReplicaStatus.Role role, long order, StoreSpace.Level level, HistoryId history) {
+
     ReplicaStatus status =
         new ReplicaStatus(
             node,
@@ -48,15 +48,12 @@ class ViewsTest {
             Value.of(""),
             new ReplicaStatus.Log(0, 0, 0, 0, 0),
             List.of(),
-            new ReplicaStatus.Figures(order, order / 10, 0, 0, 0, 0, 0, 0, 0, 0));
-    StoreSpace space = new StoreSpace(level, 0, 0, 0, 0, 0, "make room");
-    CommitTimes times = new CommitTimes(order, Duration.ofMillis(3 * order));
-    return new ReplicaLine(
-        node,
-        "host:" + node,
-        status,
-        new ReplicaStatus("0.3", space, Optional.empty(), times),
-        null);
+            new ReplicaStatus.Figures(order, order / 10, 0, 0, 0, 0, 0, 0, 0, 0),
+            "0.10",
+            new StoreSpace(level, 0, 0, 0, 0, 0, "free some space"),
+            Optional.of(new BackupStatus(OrderId.of(1), Instant.EPOCH)),
+            new CommitTimes(order, Duration.ofMillis(3 * order)));
+    return new ReplicaLine(node, "host:" + node, status, null);
   }
 
   private static ReplicaLine leader(long order) {
@@ -71,7 +68,7 @@ class ViewsTest {
 
   @Test
   void eachTroubleOfTheStoreIsNamed() {
-    ReplicaLine down = new ReplicaLine(3, "host:3", null, null, "refused");
+    ReplicaLine down = new ReplicaLine(3, "host:3", null, "refused");
     assertThat(troubles(leader(5))).isEmpty();
     assertThat(troubles(leader(5), down)).containsExactly("Replica 3 at host:3 does not answer");
     assertThat(
@@ -86,16 +83,7 @@ class ViewsTest {
 
   @Test
   void aBackupIsTroubleAfterTwoDays() {
-    ReplicaLine leader = leader(5);
-    ReplicaStatus health = Objects.requireNonNull(leader.health());
-    ReplicaStatus backedUp =
-        new ReplicaStatus(
-            "0.3",
-            health.space(),
-            Optional.of(new BackupStatus(OrderId.of(1), Instant.EPOCH)),
-            health.commitTimes());
-    List<ReplicaLine> replicas =
-        List.of(new ReplicaLine(1, leader.address(), leader.status(), backedUp, null));
+    List<ReplicaLine> replicas = List.of(leader(5));
 
     assertThat(Trouble.ofStore(new StoreSample(Duration.ofHours(47).toMillis(), replicas)))
         .isEmpty();
@@ -134,8 +122,7 @@ class ViewsTest {
 
   @Test
   void aLongValueIsCutAndSaysSo() {
-    ShownContent shown =
-        ShownContent.of(row("x".repeat(1_000)), ShownContent.BRIEF);
+    ShownContent shown = ShownContent.of(row("x".repeat(1_000)), ShownContent.BRIEF);
     assertThat(shown)
         .isEqualTo(
             new ShownContent(
@@ -181,8 +168,7 @@ class ViewsTest {
       })
   void aSecretIsHiddenInItsUsualForms(String text) {
     Row value = row(text.replace('\'', '"'));
-    assertThat(ShownContent.of(value, ShownContent.WHOLE).text())
-        .doesNotContain("hunter2");
+    assertThat(ShownContent.of(value, ShownContent.WHOLE).text()).doesNotContain("hunter2");
     assertThat(Comparison.ofKey(Key.of("k"), null, value).toString()).doesNotContain("hunter2");
   }
 
@@ -197,8 +183,7 @@ class ViewsTest {
   @Test
   void longTextsAreShownWhereTheyDiffer() {
     Comparison.Field field =
-        Comparison.ofKey(
-                Key.of("k"), row("x".repeat(500) + "1"), row("x".repeat(500) + "2"))
+        Comparison.ofKey(Key.of("k"), row("x".repeat(500) + "1"), row("x".repeat(500) + "2"))
             .fields()
             .getFirst();
     assertThat(field.before()).endsWith("x1");
@@ -217,11 +202,14 @@ class ViewsTest {
   }
 
   private static Row holding(String pool) {
-    var allocation = Allocation.newBuilder().setPool(ByteString.copyFromUtf8(pool)).setAmounts("cpu=1");
+    var allocation =
+        Allocation.newBuilder().setPool(ByteString.copyFromUtf8(pool)).setAmounts("cpu=1");
     return RowCodec.row(stored("[1]").addAllocations(allocation).build());
   }
 
   private static dev.ordinal.proto.store.v1.Row.Builder stored(String value) {
-    return dev.ordinal.proto.store.v1.Row.newBuilder().setKey(ByteString.copyFromUtf8("k")).setValue(ByteString.copyFromUtf8(value));
+    return dev.ordinal.proto.store.v1.Row.newBuilder()
+        .setKey(ByteString.copyFromUtf8("k"))
+        .setValue(ByteString.copyFromUtf8(value));
   }
 }

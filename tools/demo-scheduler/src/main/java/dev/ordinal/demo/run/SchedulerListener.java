@@ -23,7 +23,7 @@ public interface SchedulerListener {
   /** A task of a transaction was refused, and will be proposed again or given up. */
   default void onRefused(Refusal refusal) {}
 
-  /** Places for so many tasks were chosen in {@code decidingNanos}, and are now proposed. */
+  /** Places for this many tasks were chosen in {@code decidingNanos}, and are now proposed. */
   default void onProposed(int tasks, long decidingNanos) {}
 
   /** A transaction was answered {@code latencyNanos} after it was handed to the client. */

@@ -21,7 +21,7 @@ import java.util.Map;
  */
 record CsvLayout(
     char separator, long headerLine, List<String> header, Map<String, Integer> columns) {
-  /** The header is among the first so many rows. */
+  /** The header is among the first this many rows. */
   private static final int HEAD_ROWS = 20;
 
   private static final char[] SEPARATORS = {',', ';', '\t', '|'};

@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 
 /** One row of a {@link CsvTable}, with typed access to its fields. */
 public final class CsvRow {
-  /** A longer name would leave no room in a key of the store for its suffix. */
+  /** A longer name would leave no capacity in a key of the store for its suffix. */
   private static final int NAME_LENGTH_MAX = 253;
 
   private final String table;

@@ -74,7 +74,7 @@ public final class Admission {
     return objection(_ -> 0);
   }
 
-  /** The same, if the other pods used so much less of each resource. */
+  /** The same, if the other pods used this much less of each resource. */
   Optional<String> objection(ToLongFunction<String> unused) {
     return charges().stream()
         .filter(Charge::hasNode)

@@ -1,6 +1,6 @@
 package dev.ordinal.kubernetes.pod;
 
-import dev.ordinal.client.tls.Pem;
+import dev.ordinal.client.internal.tls.Pem;
 import dev.ordinal.server.certificate.CertificateFolder;
 import dev.ordinal.server.certificate.CertificateFolder.Authority;
 import dev.ordinal.server.certificate.CertificateSubject;
@@ -16,7 +16,7 @@ final class OwnCertificate {
   static final Duration VALIDITY = Duration.ofDays(90);
   static final Duration RENEWAL_AGE = Duration.ofDays(30);
 
-  /** An authority gets its successor so long before it expires. */
+  /** An authority gets its successor this long before it expires. */
   static final Duration SUCCESSION = Duration.ofDays(365);
 
   /** By then, every pod has a certificate of the successor. */

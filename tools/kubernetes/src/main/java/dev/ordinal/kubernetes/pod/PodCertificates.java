@@ -3,7 +3,7 @@ package dev.ordinal.kubernetes.pod;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import dev.ordinal.client.tls.Pem;
+import dev.ordinal.client.internal.tls.Pem;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.server.certificate.CertificateFolder.Authority;
 import dev.ordinal.server.files.Folders;

@@ -3,7 +3,7 @@ package dev.ordinal.kubernetes.pod;
 import com.google.common.net.InetAddresses;
 import dev.ordinal.client.ClientBuilder;
 import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.common.GracefulStop;
 import dev.ordinal.common.ListenFailure;

@@ -1,7 +1,7 @@
 package dev.ordinal.kubernetes.pod;
 
-import dev.ordinal.client.tls.Encryption;
-import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.internal.tls.Encryption;
+import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.consensus.core.ReplicaView;
 import dev.ordinal.kubernetes.pod.seats.Occupant.Assignment;

@@ -2,7 +2,7 @@ package dev.ordinal.kubernetes.pod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.client.tls.Pem;
+import dev.ordinal.client.internal.tls.Pem;
 import dev.ordinal.server.certificate.CertificateFolder.Authority;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public final class PathTally {
   private static final int FRESH_MAX = 16;
 
-  /** A path is broken after so many failed rounds in a row. */
+  /** A path is broken after this many failed rounds in a row. */
   private static final int FAILURES_MIN = 3;
 
   /** By instance. */

@@ -19,7 +19,7 @@ public record Consequences(String title, List<String> effects, String button) {
     effects.add("The desired count changes from %d to %d.".formatted(service.desired(), count));
     if (count > present) {
       effects.add(
-          "The scheduler starts %s of %s, as far as instances have room."
+          "The scheduler starts %s of %s, as far as instances have capacity."
               .formatted(tasks(count - present), service.definition()));
     } else if (count < present) {
       effects.add("The scheduler stops %s.".formatted(tasks(present - count)));
@@ -49,7 +49,7 @@ public record Consequences(String title, List<String> effects, String button) {
       effects.add(
           "The service scheduler stops %s here, as far as the deployment limits allow."
               .formatted(tasks(ofServices)));
-      effects.add("It replaces those of replica services on other instances that have room.");
+      effects.add("It replaces those of replica services on other instances where they fit.");
     }
     if (toRun.size() > ofServices) {
       effects.add(

@@ -9,7 +9,7 @@ import { table } from '../ui/table.js';
 const { div, span, strong } = tags;
 
 const KINDS = {
-  ROOM: 'Room was taken',
+  ROOM: 'Capacity was taken',
   PORT: 'Port was taken',
   AGENT: 'Agent disconnected',
   INSTANCE: 'Instance changed',
@@ -73,7 +73,7 @@ function contention(data) {
     lost > 0
       ? conflicts(data)
       : card({}, h(Empty, { title: 'No conflicts so far' },
-        'When two schedulers want the same room, this page shows who won. `./ordinal demo --watch --qos` shows such a race.')),
+        'When two schedulers want the same capacity, this page shows who won. `./ordinal demo --watch --qos` shows such a race.')),
     card({ flush: true }, table('Schedulers', columns(Math.max(...schedulers.map((each) => each.attempts))), schedulers)),
   ];
 }

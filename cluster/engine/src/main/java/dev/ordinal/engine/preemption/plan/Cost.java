@@ -18,7 +18,7 @@ record Cost(NavigableMap<Long, Long> losses) implements Comparable<Cost> {
 
   static final Cost NONE = new Cost(Collections.emptyNavigableMap());
 
-  /** A start counts as so much run time, so the size of a new task matters too. */
+  /** A start counts as this much run time, so the size of a new task matters too. */
   private static final long START_SECONDS = 60;
 
   /** Sizes count in billionths of the cluster. */

@@ -26,7 +26,7 @@ final class EarliestStart {
   private final SchedulerChoice choice;
   private final SearchSpace space;
 
-  /** An instance has room for one more task from this time on. */
+  /** An instance has capacity for one more task from this time on. */
   private record Opening(InstanceAllocations host, long millis) {}
 
   /**
@@ -74,7 +74,7 @@ final class EarliestStart {
     return earliestFirst.get(pending.count() - 1).millis;
   }
 
-  /** Of the room that is free at the start, it takes what stands idle for the shortest time. */
+  /** Of the capacity that is free at the start, it takes what stands idle for the shortest time. */
   private List<Slot> latestSlots(List<Opening> earliestFirst) {
     long start = start(earliestFirst);
     Map<InstanceAllocations, Integer> counts = new LinkedHashMap<>();

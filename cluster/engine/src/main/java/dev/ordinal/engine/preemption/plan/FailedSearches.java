@@ -17,8 +17,8 @@ public final class FailedSearches {
   private static final int INSTANCES_PER_MILLI = 200;
 
   /**
-   * A search for room to pass is repeated until all have taken this long, because a lower rank
-   * takes the room that it misses.
+   * A search for capacity to pass is repeated until all have taken this long, because a lower rank
+   * takes the capacity that it misses.
    */
   private static final long PASS_MILLIS = 25;
 

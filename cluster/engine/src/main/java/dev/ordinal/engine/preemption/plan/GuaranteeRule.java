@@ -24,7 +24,7 @@ final class GuaranteeRule {
   enum Stage {
     /** More victims may follow, and none of them will move. */
     PARTIAL,
-    /** More victims may follow, and each that can move will find room. */
+    /** More victims may follow, and each that can move will find capacity. */
     OPTIMISTIC,
     COMPLETE
   }

@@ -25,7 +25,7 @@ public final class InstanceAllocations {
   private final Map<String, Resources> usageWithGpus = new HashMap<>();
 
   /**
-   * @param instance with its reserved room as free
+   * @param instance with its reserved capacity as free
    */
   public InstanceAllocations(Instance instance, List<Allocation> tasks) {
     this.instance = instance;

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class InstanceSearch {
 
-  /** So many trials begin with another victim, and as many do without one. */
+  /** This many trials begin with another victim, and as many do without one. */
   private static final int TRIALS_MAX = 8;
 
   private final SearchSpace space;

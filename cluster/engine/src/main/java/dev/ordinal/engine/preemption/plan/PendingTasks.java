@@ -24,9 +24,9 @@ import java.util.function.Function;
  * Describes equal tasks that fit nowhere.
  *
  * @param owner as in {@link Reservation}
- * @param together whether room for fewer than {@code count} is useless
+ * @param together whether capacity for fewer than {@code count} is useless
  * @param instances the instance of each task; empty: any will do
- * @param holdMillis for how long a task keeps its room at most, or {@link Overruns#NEVER}
+ * @param holdMillis for how long a task keeps its capacity at most, or {@link Overruns#NEVER}
  */
 public record PendingTasks(
     String owner,
@@ -120,7 +120,7 @@ public record PendingTasks(
     return Planner.obstacle(instance, need, rules) == null;
   }
 
-  /** Returns whether too little of a resource is free for so many of the tasks. */
+  /** Returns whether too little of a resource is free for this many of the tasks. */
   boolean lacks(Resources.Kind kind, Free free, int tasks) {
     return switch (kind) {
       case CPU -> free.cpu() < tasks * need.cpu();

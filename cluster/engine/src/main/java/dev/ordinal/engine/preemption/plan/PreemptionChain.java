@@ -20,8 +20,8 @@ record PreemptionChain(SearchSpace space) {
   }
 
   /**
-   * Returns whether the victims of {@code first} would need the room of each further one of {@code
-   * other}.
+   * Returns whether the victims of {@code first} would need the capacity of each further one of
+   * {@code other}.
    */
   boolean leadsTo(Selection first, Selection other) {
     List<Victim> further =

@@ -6,7 +6,7 @@ import java.util.Set;
 /**
  * Says what a request may do to get resources.
  *
- * @param waits whether it has waited long enough to reserve the room of running tasks
+ * @param waits whether it has waited long enough to reserve the capacity of running tasks
  * @param stopMillisMax it counts on no task that may take longer to stop
  * @param spared the IDs of the tasks and reservations that it must not preempt
  */

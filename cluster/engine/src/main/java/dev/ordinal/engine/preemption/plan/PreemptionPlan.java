@@ -12,7 +12,7 @@ import java.util.List;
  * @param written those of them that are new or renewed
  * @param dropped the reservations to delete, also those of others that are taken over
  * @param victims the tasks to stop
- * @param objections the rules for which tasks got no room by preemption
+ * @param objections the rules for which tasks got no capacity by preemption
  */
 public record PreemptionPlan(
     List<Reservation> held,

@@ -29,12 +29,12 @@ import java.util.stream.Stream;
  * preempts, it overtakes reservations of a lower rank, or it waits.
  */
 public final class PreemptionPlanner {
-  /** One plan creates or renews at most so many reservations for independent tasks. */
+  /** One plan creates or renews at most this many reservations for independent tasks. */
   private static final int SLOTS_MAX = 100;
 
   /**
-   * One plan deletes at most so many reservations, so that it fits into a transaction. If more must
-   * go, it does nothing else.
+   * One plan deletes at most this many reservations, so that it fits into a transaction. If more
+   * must go, it does nothing else.
    */
   private static final int DROPPED_MAX = 500;
 
@@ -59,7 +59,7 @@ public final class PreemptionPlanner {
     this.failed = failed;
     this.check = new ReservationCheck(pending, snapshot, choice);
     this.before = snapshot.reservations().of(pending.owner());
-    // The failure of another owner says nothing about the room that this one has reserved.
+    // The failure of another owner says nothing about the capacity that this one has reserved.
     this.finder =
         new SlotFinder(snapshot, choice, failed, () -> before.stream().allMatch(check::isValid));
   }
@@ -324,7 +324,7 @@ public final class PreemptionPlanner {
   }
 
   private PreemptionPlan result() {
-    // Room that is too small for the next task may serve once another old task has stopped.
+    // Capacity that is too small for the next task may serve once another old task has stopped.
     Set<String> cleared =
         held.stream()
             .filter(each -> each.purpose() == Purpose.PREEMPTION)

@@ -11,20 +11,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds out which victims can start again at once in other room. Their share does not lose them.
+ * Finds out which victims can start again at once in other capacity. Their share does not lose
+ * them.
  */
 final class Relocation {
 
-  /** A victim tries so many instances, besides those that the preemption changes. */
+  /** A victim tries this many instances, besides those that the preemption changes. */
   private static final int INSTANCES_MAX = 100;
 
-  /** After so many placements that leave a victim without room, a search moves none. */
+  /** After this many placements that leave a victim without capacity, a search moves none. */
   private static final int FAILURES_MAX = 100;
 
   private final SearchSpace space;
   private final Map<String, Optional<ClusterSnapshot.Restart>> restarts = new HashMap<>();
 
-  /** Holds the instances that have room already, by the group of the victim. */
+  /** Holds the instances that have capacity already, by the group of the victim. */
   private final Map<String, List<String>> vacancies = new HashMap<>();
 
   private int failures;
@@ -58,7 +59,7 @@ final class Relocation {
     return lost;
   }
 
-  /** Counts how many of these tasks have room after a preemption. */
+  /** Counts how many of these tasks have capacity after a preemption. */
   long placeable(List<ClusterSnapshot.Restart> tasks, Selection chosen) {
     Map<String, Instance> rooms = new HashMap<>();
     return tasks.stream().filter(next -> place(next, chosen, rooms)).count();

@@ -77,7 +77,7 @@ record ReservationCheck(PendingTasks pending, ClusterSnapshot snapshot, Schedule
     if (!own.waits()) {
       Set<Reservation> earlier = snapshot.reservations().on(host.id()).headSet(own, false);
       earlier.forEach(each -> each.slotsOn(host.id()).forEach(free::take));
-      // The reservation of a service may count on the room of its own stopping task.
+      // The reservation of a service may count on the capacity of its own stopping task.
       host.stopping().stream()
           .filter(
               task -> task.isLongRunning() && !task.isOverdue(now) && !pending.reliesOn(task, now))

@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 /** Runs the searches of one plan, unless an equal one has just failed. */
 final class SlotFinder {
 
-  /** A close look at an instance takes as long as passing over so many. */
+  /** A close look at an instance takes as long as passing over this many. */
   private static final int LOOK_WEIGHT = 20;
 
   private final ClusterSnapshot snapshot;
@@ -38,7 +38,7 @@ final class SlotFinder {
     this.trustsFailures = trustsFailures;
   }
 
-  /** Returns why the last preemption left tasks without room. */
+  /** Returns why the last preemption left tasks without capacity. */
   List<Objection> objections() {
     return objections;
   }
@@ -55,7 +55,7 @@ final class SlotFinder {
         new SearchSpace(wanted, snapshot, respected, SearchSpace.Mode.PREEMPT, choice), headroom);
   }
 
-  /** Searches for room that only waiting reservations of a lower rank keep. */
+  /** Searches for capacity that only waiting reservations of a lower rank keep. */
   Optional<Result> pass(PendingTasks wanted, Reservations respected) {
     List<String> lower =
         snapshot

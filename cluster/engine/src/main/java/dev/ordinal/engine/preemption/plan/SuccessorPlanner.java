@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reserves the room of the tasks that a scheduler suspends, for the successors that it names. An
- * object serves one plan, and gets the successors in their order.
+ * Reserves the capacity of the tasks that a scheduler suspends, for the successors that it names.
+ * An object serves one plan, and gets the successors in their order.
  */
 public final class SuccessorPlanner {
   private final ClusterSnapshot snapshot;
@@ -76,7 +76,7 @@ public final class SuccessorPlanner {
   }
 
   /**
-   * Returns the reservation of the next successor, if its room and its ceiling allow one. It
+   * Returns the reservation of the next successor, if its capacity and its ceiling allow one. It
    * replaces all others of its owner.
    *
    * @param instances the ID for each task; empty: any will do

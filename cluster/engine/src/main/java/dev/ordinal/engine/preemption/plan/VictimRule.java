@@ -75,7 +75,7 @@ final class VictimRule {
         .orElse(true);
   }
 
-  /** Returns why a task cannot give way now, whoever wants its room. */
+  /** Returns why a task cannot give way now, whoever wants its capacity. */
   static Optional<Objection> objectionToStop(
       Allocation task, ClusterSnapshot snapshot, long stopMillisMax) {
     if (task.ageSeconds(snapshot.now()) < snapshot.policy().minRunSeconds()) {

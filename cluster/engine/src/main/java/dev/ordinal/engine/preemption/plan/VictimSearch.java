@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  */
 final class VictimSearch {
 
-  /** With so many options, further instances are examined only if they have a lower rank. */
+  /** With this many options, further instances are examined only if they have a lower rank. */
   private static final int OPTIONS_MAX = 100;
 
   /** At a ceiling, all options want the same victims, so each step examines them all again. */
@@ -37,13 +37,13 @@ final class VictimSearch {
   /** The first step of a larger gang matters too little to try others. */
   private static final int SMALL_GANG_MAX = 8;
 
-  /** A search ends when so many instances have failed only because of its earlier victims. */
+  /** A search ends when this many instances have failed only because of its earlier victims. */
   private static final int DEAD_ENDS_MAX = 300;
 
-  /** A gang compares so many values of its attribute that have room. */
+  /** A gang compares this many values of its attribute that have capacity. */
   private static final int DOMAINS_MAX = 8;
 
-  /** At a ceiling, so many more tasks of the share are candidates than would do. */
+  /** At a ceiling, this many more tasks of the share are candidates than would do. */
   private static final int ALTERNATIVES_MAX = 8;
 
   private final SearchSpace space;
@@ -54,7 +54,7 @@ final class VictimSearch {
   /** These tasks could make room below the ceiling. */
   private final List<Victim> atCeiling;
 
-  /** The ceiling admits so many tasks if all of those leave. */
+  /** The ceiling admits this many tasks if all of those leave. */
   private final int tasksMax;
 
   /**
@@ -70,7 +70,7 @@ final class VictimSearch {
             .thenComparingInt(each -> -each.result.tasks());
   }
 
-  /** The first slot on this instance costs at least so much. */
+  /** The first slot on this instance costs at least this much. */
   private record Bound(InstanceAllocations host, Cost cost) {}
 
   VictimSearch(SearchSpace space, Headroom headroom) {
@@ -99,7 +99,7 @@ final class VictimSearch {
   }
 
   /**
-   * Returns the first victims that make room for so many tasks below the ceiling, and some more.
+   * Returns the first victims that make room for this many tasks below the ceiling, and some more.
    */
   private static List<Victim> enough(Iterable<Victim> victims, Headroom before, int tasks) {
     List<Victim> first = new ArrayList<>();
@@ -334,7 +334,10 @@ final class VictimSearch {
     return space.capacity(space.left(instance, chosen), chosen.tasks());
   }
 
-  /** Moves the slots that exceed the room of their instance, as far as others have room. */
+  /**
+   * Moves the slots that exceed the free capacity of their instance, as far as others have
+   * capacity.
+   */
   private static Selection fitted(Selection chosen, Map<String, Integer> room) {
     Selection result = chosen;
     for (Map.Entry<String, Integer> each : room.entrySet()) {

@@ -21,7 +21,7 @@ public interface ClusterView {
   /** Returns an instance with its reserved resources counted as free. */
   Optional<Instance> unreserved(String instance);
 
-  /** Returns the reservations, and the room that they lend to work with a time limit. */
+  /** Returns the reservations, and the capacity that they lend to work with a time limit. */
   Backfill backfill();
 
   default Reservations reservations() {

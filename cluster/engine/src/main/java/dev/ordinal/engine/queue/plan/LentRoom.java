@@ -14,16 +14,18 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Tracks the room that waiting reservations lend during one pass; see {@link Backfill}. */
+/** Tracks the capacity that waiting reservations lend during one pass; see {@link Backfill}. */
 final class LentRoom {
 
   private final ClusterView view;
   private final Backfill backfill;
 
-  /** Holds the instances by ID, with the tasks of this pass, and their reserved room as free. */
+  /**
+   * Holds the instances by ID, with the tasks of this pass, and their reserved capacity as free.
+   */
   private final Map<String, Instance> instances = new LinkedHashMap<>();
 
-  /** These requests have found no room. A pass frees none, so they would fail again. */
+  /** These requests have found no capacity. A pass frees none, so they would fail again. */
   private final Set<Request> failed = new HashSet<>();
 
   private int failures;
@@ -81,7 +83,7 @@ final class LentRoom {
         instance, (_, left) -> left.with(task.work().shape().need(), task.rules().group()));
   }
 
-  /** Returns such an instance with its reserved room as taken. */
+  /** Returns such an instance with its reserved capacity as taken. */
   Instance masked(String instance) {
     return backfill.reservations().masked(Objects.requireNonNull(instances.get(instance)));
   }

@@ -6,8 +6,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Derives the head of a queue whose policy may leave work waiting beside free room. Others may use
- * the room that the policy has seen, and has not asked for.
+ * Derives the head of a queue whose policy may leave work waiting beside free capacity. Others may
+ * use the capacity that the policy has seen, and has not asked for.
  *
  * @param asked the shapes that its last plan has tried to start in vain
  * @param wasSeen whether that plan knew the instance with this ID as it is now

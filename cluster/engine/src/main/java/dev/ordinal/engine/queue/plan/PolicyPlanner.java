@@ -5,7 +5,8 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Decides which starts of a policy get room now, in that policy's order. An object makes one pass.
+ * Decides which starts of a policy get capacity now, in that policy's order. An object makes one
+ * pass.
  */
 public final class PolicyPlanner {
   private final ClusterView view;

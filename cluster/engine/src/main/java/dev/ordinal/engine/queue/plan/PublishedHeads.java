@@ -10,10 +10,10 @@ public interface PublishedHeads {
 
   QueueHead of(String scheduler);
 
-  /** Returns the IDs of the instances on whose free room a task of this shape fits. */
+  /** Returns the IDs of the instances on whose free capacity a task of this shape fits. */
   Set<String> fitting(Shape shape);
 
-  /** Notes that work waits because it leaves free room to this rival. */
+  /** Notes that work waits because it leaves free capacity to this rival. */
   void waitedFor(WaitingWork rival);
 
   /** Notes that no work of this scheduler can start. */

@@ -22,12 +22,12 @@ import java.util.stream.Collectors;
 public record QueueHead(List<WaitingWork> work, boolean backfill, boolean reserves) {
   public static final QueueHead EMPTY = new QueueHead(List.of(), true);
 
-  /** The shares of a queue divide so many entries. The smallest shapes behind them are added. */
+  /** The shares of a queue divide this many entries. The smallest shapes behind them are added. */
   private static final int FIRST_SHAPES = 64;
 
   static final int SHAPES_MAX = 256;
 
-  /** Work whose scheduler declines more instances with room is no rival of other work. */
+  /** Work whose scheduler declines more instances with capacity is no rival of other work. */
   public static final int DECLINED_MAX = 100;
 
   public QueueHead {

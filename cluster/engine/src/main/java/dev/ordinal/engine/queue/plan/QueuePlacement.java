@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 
 /**
  * Places the tasks of one pass with the {@link Planner}. Work takes its reserved slots first, then
- * the free room that its rivals leave, and last the room that reservations lend.
+ * the free capacity that its rivals leave, and last the capacity that reservations lend.
  */
 final class QueuePlacement implements Rivals.Launches {
   private final ClusterView view;
@@ -252,7 +252,7 @@ final class QueuePlacement implements Rivals.Launches {
     return new Found(reserved, places);
   }
 
-  /** Checks the room on the instances that a policy has chosen. */
+  /** Checks the capacity on the instances that a policy has chosen. */
   private static Result checkChosen(Fleet fleet, Backlog.Entry entry, List<String> reserved) {
     List<String> others = new ArrayList<>(entry.instances());
     List<String> used = new ArrayList<>();
@@ -272,7 +272,7 @@ final class QueuePlacement implements Rivals.Launches {
         () -> WaitReason.NoPlace.of(chosen, rest));
   }
 
-  /** A gang leaves its reserved slots if only another domain has room for all of it. */
+  /** A gang leaves its reserved slots if only another domain has capacity for all of it. */
   private static Result searchDomain(
       GangPlanner gangs, Backlog.Entry entry, List<String> reserved) {
     Shape shape = entry.work().shape();

@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
  * <p>An object makes one pass. It skips the lanes of which the backlog knows that they do not fit.
  */
 public final class QueuePlanner {
-  /** The first work of so many blocked lanes may reserve or preempt in one pass. */
+  /** The first work of this many blocked lanes may reserve or preempt in one pass. */
   private static final int REQUESTS_MAX = 100;
 
-  /** Each share may add so many requests: at its ceiling, or to take back its guarantee. */
+  /** Each share may add this many requests: at its ceiling, or to take back its guarantee. */
   private static final int SHARE_REQUESTS_MAX = 10;
 
   private final QueueSpec queue;
@@ -54,7 +54,7 @@ public final class QueuePlanner {
   /** Without backfill, holds the first owner of each share that cannot start. */
   private final Map<String, String> firstOfShare = new HashMap<>();
 
-  /** The first of those owners that lacks room. Work at its ceiling blocks no other share. */
+  /** The first of those owners that lacks capacity. Work at its ceiling blocks no other share. */
   private @Nullable String blocker;
 
   /**

@@ -13,13 +13,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Decides which waiting work reserves the room of running tasks. That is the first work that has
- * waited for the patience: one piece for the cluster's capacity, and one for each ceiling. Work of
- * another share reserves too if it can use instances that the earlier work cannot. An object gets
- * the turns of one pass, in their order.
+ * Decides which waiting work reserves the capacity of running tasks. That is the first work that
+ * has waited for the patience: one piece for the cluster's capacity, and one for each ceiling. Work
+ * of another share reserves too if it can use instances that the earlier work cannot. An object
+ * gets the turns of one pass, in their order.
  */
 public final class ReservationRule {
-  /** Work keeps its reservation when that of another share or rank passes it, up to so many. */
+  /** Work keeps its reservation when that of another share or rank passes it, up to this many. */
   private static final int HOLDERS_MAX = 16;
 
   private static final String CAPACITY = "";
@@ -63,7 +63,7 @@ public final class ReservationRule {
             .isPresent();
   }
 
-  /** Returns what the work of the next turn may do to get room. */
+  /** Returns what the work of the next turn may do to get capacity. */
   public PreemptionOptions optionsFor(Turn turn) {
     WaitingWork work = turn.work();
     String limit = limitOf(turn);
@@ -103,7 +103,7 @@ public final class ReservationRule {
                 shape -> view.emptied().stream().filter(Predicate.not(shape::fits)).toList()));
   }
 
-  /** A rival counts only if waiting can give it room. */
+  /** A rival counts only if waiting can give it capacity. */
   private boolean rivalGoesFirst(WaitingWork work) {
 
     return rivals

@@ -10,7 +10,7 @@ import java.util.Map;
 /**
  * These are the starts of other schedulers that come before some work.
  *
- * @param slots the room that they are expected to take
+ * @param slots the capacity that they are expected to take
  * @param takeAll whether the work must wait wherever it would go: too many starts are ahead, or
  *     they fill the ceiling of its share
  */

@@ -25,12 +25,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rivals are the waiting work of other queues. A scheduler leaves them the free room that they come
- * first for. It finds that room by placing their tasks on its own copy of the cluster, and writes
- * nothing. An object serves one view, and one thread.
+ * Rivals are the waiting work of other queues. A scheduler leaves them the free capacity that they
+ * come first for. It finds that capacity by placing their tasks on its own copy of the cluster, and
+ * writes nothing. An object serves one view, and one thread.
  */
 public final class Rivals {
-  /** Work waits if more tasks than these are ahead of it and have room. */
+  /** Work waits if more tasks than these are ahead of it and have capacity. */
   private static final int TASKS_MAX = 256;
 
   private final ClusterView view;
@@ -66,7 +66,7 @@ public final class Rivals {
     boolean haveUsed(Reservation reservation, String instance);
   }
 
-  /** Holds the work of a rival, and the IDs of the instances that may have room for it. */
+  /** Holds the work of a rival, and the IDs of the instances that may have capacity for it. */
   private record Rival(WaitingWork work, Set<String> instances) {}
 
   public Rivals(ClusterView view) {
@@ -82,7 +82,7 @@ public final class Rivals {
     return view.heads().schedulers().stream().filter(name -> !own.isOrderedBy(name));
   }
 
-  /** Returns the rivals that reserve before this work, whether they have room or not. */
+  /** Returns the rivals that reserve before this work, whether they have capacity or not. */
   Stream<WaitingWork> aheadOf(WaitingWork own) {
     QueueOrder order = new QueueOrder(view, Launches.NONE::ofShare);
     return schedulers(own)
@@ -102,7 +102,7 @@ public final class Rivals {
 
   /**
    * Does the same for a scheduler that may start this work before its own work of a higher rank.
-   * That work would take the room which was left to rivals, so it is left room too.
+   * That work would take the capacity which was left to rivals, so it is left capacity too.
    */
   public @Nullable RivalStarts startsBeforeInAnyOrder(WaitingWork own, Launches launches) {
     List<Rival> rivals = competitors(own, launches);
@@ -173,13 +173,15 @@ public final class Rivals {
             || view.refusal(blocked, Resources.NONE).isEmpty());
   }
 
-  /** A trial places the tasks of rivals, each on the first instance that has room. */
+  /** A trial places the tasks of rivals, each on the first instance that has capacity. */
   private final class Trial {
     private final Launches launches;
     private final List<Slot> slots = new ArrayList<>();
     private final Map<String, Resources> taken = new HashMap<>();
 
-    /** Holds the instances by ID, with the tasks so far, and with their reserved room as free. */
+    /**
+     * Holds the instances by ID, with the tasks so far, and with their reserved capacity as free.
+     */
     private final Map<String, Optional<Instance>> instances = new HashMap<>();
 
     /** Holds the instances that each owner has not filled yet. */
@@ -202,7 +204,9 @@ public final class Rivals {
       return new RivalStarts(started, slots, takesAll);
     }
 
-    /** Places the rivals while they come before this work, and returns those that found room. */
+    /**
+     * Places the rivals while they come before this work, and returns those that found capacity.
+     */
     private List<WaitingWork> startAhead(WaitingWork own, List<Rival> rivals) {
       QueueOrder order = new QueueOrder(view, this::planned);
       List<Rival> open = new ArrayList<>(rivals);

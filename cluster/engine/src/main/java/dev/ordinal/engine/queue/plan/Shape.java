@@ -18,8 +18,8 @@ import java.util.List;
  *
  * @param need of each task
  * @param rules without strategies, and with a group only if the tasks avoid that group
- * @param together how many tasks must have room for any to start
- * @param holdMillis for how long a task keeps its room at most, or {@link Overruns#NEVER}
+ * @param together how many tasks must have capacity for any to start
+ * @param holdMillis for how long a task keeps its capacity at most, or {@link Overruns#NEVER}
  * @param declined the IDs of the instances that its scheduler has turned down
  */
 public record Shape(

@@ -21,7 +21,7 @@ public final class Turn {
     ROOM,
     QUOTA,
 
-    /** A rival is about to take its room. It keeps its reservations, and asks for no more. */
+    /** A rival is about to take its capacity. It keeps its reservations, and asks for no more. */
     RIVAL
   }
 

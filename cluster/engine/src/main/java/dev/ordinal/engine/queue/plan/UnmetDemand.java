@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * Adds up what waits in a cluster, by cause. It lets the work take its share's ceiling and the free
- * room in the order of rank, so only what would start on a further instance lacks room.
+ * capacity in the order of rank, so only what would start on a further instance lacks capacity.
  */
 public final class UnmetDemand {
   private final SharingPolicy policy;
@@ -37,11 +37,11 @@ public final class UnmetDemand {
     PAUSED,
     /** They wait for other jobs, or pause after a failure. */
     HELD,
-    /** They have room, and wait for their turn or for their scheduler. */
+    /** They have capacity, and wait for their turn or for their scheduler. */
     SCHEDULER
   }
 
-  /** So many tasks of one shape wait. */
+  /** This many tasks of one shape wait. */
   public record Tasks(Shape shape, int count, boolean isHeld) {
     public static Tasks of(WaitingWork work) {
       return new Tasks(work.shape(), work.tasks(), false);

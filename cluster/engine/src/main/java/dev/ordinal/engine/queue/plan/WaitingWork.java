@@ -4,8 +4,8 @@ import com.google.common.primitives.Ints;
 import dev.ordinal.manager.model.Entitlement;
 
 /**
- * Waiting work is a number of equal tasks that want room: those of a job, a request, a wish or a
- * service.
+ * Waiting work is a number of equal tasks that want capacity: those of a job, a request, a wish or
+ * a service.
  *
  * @param owner names the work in its cluster, and owns its reservations
  * @param tasks how many wait

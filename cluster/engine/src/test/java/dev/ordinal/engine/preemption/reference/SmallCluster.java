@@ -223,7 +223,7 @@ final class SmallCluster {
     return all.size() == others.size() + places.size() ? Optional.of(all) : Optional.empty();
   }
 
-  /** A task takes the fullest devices that have room. */
+  /** A task takes the fullest devices that have capacity. */
   private static Optional<Running> place(Work work, Machine machine, List<Running> others) {
     if (free(machine, others, CPU) < work.size.get(CPU)
         || free(machine, others, MEMORY) < work.size.get(MEMORY)

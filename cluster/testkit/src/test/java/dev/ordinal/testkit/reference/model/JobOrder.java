@@ -8,7 +8,7 @@ public enum JobOrder {
   SHORTEST,
   /** It does the same, and also starts each job that is left out. */
   INSISTENT,
-  /** It fills the free room with its oldest jobs. */
+  /** It fills the free capacity with its oldest jobs. */
   FILLING;
 
   public String scheduler() {

@@ -25,7 +25,9 @@ public final class Progress {
   /** A reservation ends within this time, even if its scheduler is gone. */
   private static final long RESERVATION = 200_000;
 
-  /** Reserved room may move once, or be lent. So work outlasts so many generations of tasks. */
+  /**
+   * Reserved capacity may move once, or be lent. So work outlasts this many generations of tasks.
+   */
   private static final int GENERATIONS_MAX = 2;
 
   /** While nothing changes, each task is stopped at most so often. */
@@ -100,7 +102,7 @@ public final class Progress {
     return work.is(Kind.JOB) || work.is(Kind.SERVICE) ? work.name : work.terms.kind().scheduler;
   }
 
-  /** Takes the product's word that these jobs have reserved room. */
+  /** Takes the product's word that these jobs have reserved capacity. */
   public void shownReserved(List<Work> jobs) {
     watched += Math.min(WATCHED_MAX, model.now() - lookedAt);
     lookedAt = model.now();
@@ -122,7 +124,7 @@ public final class Progress {
     return times;
   }
 
-  /** Checks the work that only room and other work keep from starting. */
+  /** Checks the work that only capacity and other work keep from starting. */
   void atRest(List<Work> waiting) {
     lasting(mayPreemptSince, waiting.stream().filter(this::mayPreempt).toList())
         .forEach((work, time) ->
@@ -153,14 +155,14 @@ public final class Progress {
                 && each.waiting(Known.MAYBE) > 0);
   }
 
-  /** A service that lacks a task may keep the room for it against any rank. */
+  /** A service that lacks a task may keep the capacity for it against any rank. */
   private boolean comesFirst(Work work) {
     return rivals(work)
         .allMatch(
             each -> !each.is(Kind.SERVICE) && each.terms.precedence() < work.terms.precedence());
   }
 
-  /** A guarantee may take room from any rank. */
+  /** A guarantee may take capacity from any rank. */
   private boolean mayReserve(Work work) {
     return comesFirst(work)
         && !work.is(Kind.SERVICE)

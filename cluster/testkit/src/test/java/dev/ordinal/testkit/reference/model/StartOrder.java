@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The promises about who gets room: none stays idle, and all schedulers keep one order. */
+/** The promises about who gets capacity: none stays idle, and all schedulers keep one order. */
 final class StartOrder {
-  /** A service keeps the room of an ended task for this long. */
+  /** A service keeps the capacity of an ended task for this long. */
   private static final long REPLACEMENT = 125_000;
 
   private final Reference model;
@@ -29,7 +29,7 @@ final class StartOrder {
   /** Holds the waiting work that has outlasted the patience, and so may have a reservation. */
   private final Set<Work> overdue = new HashSet<>();
 
-  /** Whether a suspended job has ended since then, whose room is kept for its successor. */
+  /** Whether a suspended job has ended since then, whose capacity is kept for its successor. */
   private boolean hadSuspension;
 
   private int exits;
@@ -90,7 +90,7 @@ final class StartOrder {
     return model.now() - work.submittedAt >= model.settings.patience;
   }
 
-  /** Returns whether nothing but room and other work can keep this work from starting. */
+  /** Returns whether nothing but capacity and other work can keep this work from starting. */
   private boolean waitsForRoom(Work work) {
     Terms terms = work.terms;
     return terms.cluster().equals("default")
@@ -107,7 +107,9 @@ final class StartOrder {
     return model.fitsBeside(work, _ -> true);
   }
 
-  /** Only work that does not fit keeps room idle, and without preemption not from a higher rank. */
+  /**
+   * Only work that does not fit keeps capacity idle, and without preemption not from a higher rank.
+   */
   private boolean mayBeKeptOut(Work work) {
     return !replacingUntil.isEmpty()
         || awaitsVictim()
@@ -131,7 +133,7 @@ final class StartOrder {
   }
 
   /**
-   * Work that has preempted, or succeeds a suspended job, keeps its room until its victims have
+   * Work that has preempted, or succeeds a suspended job, keeps its capacity until its victims have
    * ended.
    */
   private boolean awaitsVictim() {

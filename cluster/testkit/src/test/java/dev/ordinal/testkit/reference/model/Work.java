@@ -197,7 +197,7 @@ public final class Work {
         .reduce(Known.YES, Known::and);
   }
 
-  /** Returns how many tasks want room now, at least with this certainty. */
+  /** Returns how many tasks want capacity now, at least with this certainty. */
   long waiting(Known certainty) {
     if (is(Kind.SERVICE)) {
       return desiredCount

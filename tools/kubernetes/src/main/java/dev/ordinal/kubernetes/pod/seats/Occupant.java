@@ -18,7 +18,7 @@ public final class Occupant {
   /** The margin allows for clocks that run at different rates. */
   static final Duration SILENCE_MAX = TERM.plusSeconds(2);
 
-  /** A replica that is no voter with a leader for so long is replaced by an empty one. */
+  /** A replica that is no voter with a leader for this long is replaced by an empty one. */
   static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final String id;

@@ -1,4 +1,4 @@
-package dev.ordinal.client.tls;
+package dev.ordinal.client.internal.tls;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

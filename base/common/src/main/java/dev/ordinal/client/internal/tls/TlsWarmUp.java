@@ -1,6 +1,6 @@
-package dev.ordinal.client.tls;
+package dev.ordinal.client.internal.tls;
 
-import dev.ordinal.common.Internal;
+import dev.ordinal.client.tls.TlsSettings;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.security.spec.ECGenParameterSpec;
@@ -11,7 +11,6 @@ import javax.net.ssl.SSLContext;
  * Prepares a command's first handshake on another thread, while the command reads its arguments.
  * The JDK computes a table of points at its first use of the curve P-256, which no AOT cache holds.
  */
-@Internal
 public final class TlsWarmUp {
   private TlsWarmUp() {}
 

@@ -1,4 +1,4 @@
-package dev.ordinal.client.tls;
+package dev.ordinal.client.internal.tls;
 
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ClientAuth;

@@ -1,4 +1,4 @@
-package dev.ordinal.client.tls;
+package dev.ordinal.client.internal.tls;
 
 import dev.ordinal.common.Printable;
 import java.security.GeneralSecurityException;

@@ -1,5 +1,6 @@
-package dev.ordinal.client.tls;
+package dev.ordinal.client.internal.tls;
 
+import dev.ordinal.client.tls.TlsSettings;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;

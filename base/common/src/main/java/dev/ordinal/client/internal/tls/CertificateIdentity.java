@@ -1,4 +1,4 @@
-package dev.ordinal.client.tls;
+package dev.ordinal.client.internal.tls;
 
 import com.google.common.collect.Lists;
 import java.net.URI;

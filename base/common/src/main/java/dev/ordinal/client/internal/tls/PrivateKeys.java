@@ -1,4 +1,4 @@
-package dev.ordinal.client.tls;
+package dev.ordinal.client.internal.tls;
 
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;

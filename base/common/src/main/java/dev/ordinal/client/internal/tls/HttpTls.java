@@ -1,5 +1,6 @@
-package dev.ordinal.client.tls;
+package dev.ordinal.client.internal.tls;
 
+import dev.ordinal.client.tls.TlsSettings;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;

@@ -1,4 +1,4 @@
-package dev.ordinal.client.tls;
+package dev.ordinal.client.internal.tls;
 
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;

@@ -1,6 +1,6 @@
-package dev.ordinal.client.tls;
+package dev.ordinal.client.internal.tls;
 
-import dev.ordinal.common.Internal;
+import dev.ordinal.client.tls.TlsSettings;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
@@ -11,7 +11,6 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 
 /** TLS for one blocking connection to an HTTP port. Such a port asks for no certificate. */
-@Internal
 public final class SocketTls {
   private SocketTls() {}
 
