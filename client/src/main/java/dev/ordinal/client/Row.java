@@ -54,8 +54,8 @@ public final class Row {
   }
 
   /**
-   * What is stored under the key. For a pool, that is a value with the text of {@link
-   * Pool#toString}, except that an overcommitted dimension is written differently.
+   * What is stored under the key. For a pool, that is a value with its numbers as text, such as
+   * {@code cpu=500/4000 allocations=1}; {@link #pool} reads them.
    *
    * @throws IllegalStateException unless it {@link #hasContent}
    */
