@@ -17,7 +17,7 @@ public record Allocation(Key pool, Amounts amounts, Kind kind) {
     NAME
   }
 
-  /** A demand that would make this allocation again. */
+  /** A demand for the same allocation. It is never forced, so it needs free capacity. */
   public Demand demand() {
     return switch (kind) {
       case ORDINARY -> Demand.of(amounts, pool);

@@ -4,6 +4,7 @@ import com.google.protobuf.TextFormat;
 import dev.ordinal.client.internal.wire.EncodedTransaction;
 import dev.ordinal.client.internal.wire.Limits;
 import dev.ordinal.client.internal.wire.TransactionCodec;
+import dev.ordinal.common.Internal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +65,11 @@ public final class ConditionalTransaction {
     return new ConditionalTransaction(steps, labels, false);
   }
 
-  /** The transaction encoded as in {@code transaction.proto}, without a session. */
+  /** The transaction encoded as in {@code transaction.proto}, without a session, for the simulators.
+   *
+   * @hidden
+   */
+  @Internal
   public byte[] toBytes() {
     return encoded.bytes().toByteArray();
   }

@@ -23,6 +23,9 @@ public final class Row {
   private final OrderId modifiedAt;
   private final RowDetails details;
 
+  /** Parsed on first use, because a mirror replaces most rows unread. */
+  private @Nullable Pool pool;
+
   Row(Key key, @Nullable Content content, OrderId modifiedAt, RowDetails details) {
     this.key = key;
     this.content = content;
@@ -71,7 +74,7 @@ public final class Row {
   /**
    * The bytes of the row.
    *
-   * @throws IllegalStateException if it is a counter
+   * @throws IllegalStateException if it is a counter, or has no content
    */
   public Value value() {
     return switch (content()) {
@@ -83,7 +86,7 @@ public final class Row {
   /**
    * The counter of the row.
    *
-   * @throws IllegalStateException if it is not a counter
+   * @throws IllegalStateException if it is not a counter, or has no content
    */
   public Counter counter() {
     return switch (content()) {
@@ -106,7 +109,12 @@ public final class Row {
     if (!isPool()) {
       throw new IllegalStateException(key + " is not a pool");
     }
-    return PoolText.parse(value());
+    Pool known = pool;
+ if (known == null) {
+ known = PoolText.parse(value());
+ pool = known;
+ }
+ return known;
   }
 
   /** What the row holds of pools, in the order of its demands. */
@@ -114,7 +122,7 @@ public final class Row {
     return details.allocations().stream().map(RowCodec::allocation).toList();
   }
 
-  /** For each of its {@link #allocations}, a demand that would make it again. */
+  /** For each of its {@link #allocations}, its {@link Allocation#demand}. */
   public List<Demand> demands() {
     return allocations().stream().map(Allocation::demand).toList();
   }

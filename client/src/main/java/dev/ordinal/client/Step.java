@@ -18,7 +18,7 @@ public sealed class Step permits Step.Branch {
     this.message = message.build();
   }
 
-  /** Any operation, such as an addition to a counter. */
+  /** An operation, such as an addition to a counter. Allocations cannot be steps. */
   public static Step of(Operation operation) {
     return new Step(builder().setOperation(OperationCodec.message(operation)));
   }

@@ -110,7 +110,7 @@ public interface Writes<B extends Writes<B>> {
 
   /**
    * Makes {@code delta} of the claim of {@code lease} permanent. It releases that much of the claim
-   * and adds it again, so the counter's value stays. Refused if the lease has ended. Counts as two
+   * and adds it again, so the counter's value stays. Give it the sign of the claim. Refused if the lease has ended. What exceeds the claim is added when the lease ends. Counts as two
    * operations.
    */
   default B confirm(Key key, long delta, Lease lease) {

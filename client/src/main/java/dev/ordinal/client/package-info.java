@@ -25,6 +25,12 @@
  * }
  * }</pre>
  *
+ * <p><b>Read.</b> A {@link dev.ordinal.client.Snapshot} reads any number of keys at one order ID.
+ *
+ * <pre>{@code
+ * Optional<String> who = client.snapshot().get(owner).map(row -> row.value().text());
+ * }</pre>
+ *
  * <p><b>Allocate.</b> A {@link dev.ordinal.client.Pool} has a capacity, from which other rows hold
  * allocations until they are deleted. The store takes the first candidate that fits, so schedulers
  * neither conflict nor overbook. A {@link dev.ordinal.client.PoolWatch} shows what is free.
@@ -78,8 +84,7 @@
  * }</pre>
  *
  * <p><b>A timeout is not a failure.</b> {@link dev.ordinal.client.Outcome.Unknown} may have taken
- * effect, or may still. Until the timeout, the client retries with the same session and sequence
- * number, so the store applies the transaction at most once. {@link
+ * effect, or may still. Until the timeout, the client retries under the same number in its <em>session</em>, for which the store remembers outcomes, so the store applies the transaction at most once. {@link
  * dev.ordinal.client.OrdinalClient#queryOutcome} looks the outcome up later.
  *
  * <p><b>Operate.</b> {@link dev.ordinal.client.admin} has the calls for members, retention and

@@ -188,7 +188,7 @@ class TransactTest {
     assertThat(((Outcome.Refused) done.outcome()).refusals())
         .allSatisfy(refusal -> {
           assertThat(refusal.reason()).isInstanceOf(RefusalReason.Written.class);
-          assertThat(refusal.key()).isEqualTo(TOTAL);
+          assertThat(refusal.key()).contains(TOTAL);
         });
   }
 

@@ -3,7 +3,17 @@ package dev.ordinal.client.admin;
 import dev.ordinal.client.OrdinalException;
 import java.util.List;
 
-/** Reads and changes the access rules. Methods throw {@link OrdinalException} on failure. */
+/** Reads and changes the access rules. Methods throw {@link OrdinalException} on failure.
+ *
+ * <pre>{@code
+ * client.admin().access().change(
+ *     List.of(
+ *         new AccessRule.Grant("operators", AccessRule.Right.ADMIN, null),
+ *         new AccessRule.Member("operators", "admin"),
+ *         new AccessRule.Enforced()),
+ *     List.of());
+ * }</pre>
+ */
 public interface AccessControl {
   /** The rules that the caller may see. */
   AccessRules rules();

@@ -36,6 +36,7 @@ public sealed interface MemberChange {
     }
   }
 
+  /** Removes a voter or a learner. */
   record Remove(int node) implements MemberChange {}
 
   /** Sets a voter's priority. A leader transfers leadership to a voter with a higher one. */

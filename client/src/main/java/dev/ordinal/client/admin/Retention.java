@@ -36,9 +36,9 @@ public interface Retention {
    * hold of the same name, which is how a hold is renewed.
    *
    * @param name 1 to 128 bytes
-   * @param lease its lifetime in replicated time; zero: until it is released
+   * @param lifetime by the store's clock, which stands still while no replica leads; zero: until it is released
    */
-  RetentionStatus hold(String name, OrderId order, Duration lease);
+  RetentionStatus hold(String name, OrderId order, Duration lifetime);
 
   /** Releases a hold. A missing hold is not an error. */
   RetentionStatus release(String name);

@@ -74,14 +74,14 @@ final class StoreRetention implements Retention {
   }
 
   @Override
-  public RetentionStatus hold(String name, OrderId order, Duration lease) {
+  public RetentionStatus hold(String name, OrderId order, Duration lifetime) {
     return change(
         RetentionChange.newBuilder()
             .setPlaceHold(
                 PlaceHold.newBuilder()
                     .setName(name)
                     .setOrder(order.value())
-                    .setLeaseMillis(lease.toMillis())));
+                    .setLeaseMillis(lifetime.toMillis())));
   }
 
   @Override

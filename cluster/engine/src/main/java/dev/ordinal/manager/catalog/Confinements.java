@@ -1,4 +1,5 @@
 package dev.ordinal.manager.catalog;
+import java.util.stream.Stream;
 
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.access.Ownership;
@@ -69,7 +70,7 @@ public final class Confinements {
         .orElse(tags);
   }
 
-  /** Whether a task that has no confinement belongs to a service that has one. */
+  /** Whether a task that has no confinement belongs to work that has one. */
   public static boolean isMissing(Catalog seen, Task task) {
     String group = task.group();
     if (SERVICE.matcher(group).matches()) {
@@ -77,6 +78,9 @@ public final class Confinements {
           ResourceName.ofService(task.clusterName(), group.substring(Service.GROUP.length()));
       return Confinement.in(seen.tags(service)).isPresent();
     }
-    return false;
+    // Stored tasks of a team's job may have this variable as their only mark.
+    return task.overrides().containerOverrides().stream()
+        .flatMap(each -> each.environment() == null ? Stream.empty() : each.environment().stream())
+        .anyMatch(each -> Confinement.VARIABLE.equals(each.name()));
   }
 }

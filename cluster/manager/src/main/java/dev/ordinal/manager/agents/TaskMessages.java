@@ -43,7 +43,7 @@ record TaskMessages(
   private static final String NO_GPUS =
       "the task needs GPUs and was placed without any; correct the scheduler that started it";
   private static final String NO_LIMITS =
-      "the task was placed without the limits of its team, before its service had them";
+      "the task was placed without the limits of its team, before its service or job had them";
 
   /**
    * The message for {@code task}. A task that lacks a secret to start, its definition, or a part of

@@ -65,32 +65,33 @@ public final class Migration {
   }
 
   /**
-   * Migrates before a manager loads its mirror. A failure of the store is only logged: the start
-   * reports a missing store itself, and a running manager tries again.
+   * Migrates before a manager loads its mirror. Steps that keep failing are only logged, because a running manager tries again.
    *
+   * @return false if the store did not answer. The start waits for it, and must then call this again
    * @throws EcsException if a manager runs that is too old to run beside this one
    */
-  public void beforeStart() {
-    Optional<ManagerVersion> old;
-    try {
-      old = awaitSupport();
-    } catch (OrdinalException | EcsException unreachable) {
-      return;
-    }
+  public boolean beforeStart() {
+ Optional<ManagerVersion> old;
+ try {
+ old = awaitSupport();
+ } catch (OrdinalException | EcsException _) {
+ return false;
+ }
     if (old.isPresent()) {
       throw EcsException.client("%s", old.get().upgradePath());
     }
     for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
       try {
         runIfDue(store.current());
-        return;
+ break;
       } catch (OrdinalException | EcsException failure) {
         LOG.atWarn()
             .addKeyValue("attempt", attempt)
             .setCause(failure)
             .log("the rows could not be migrated");
-      }
-    }
+ }
+ }
+ return true;
   }
 
   /** Returns a manager that is too old, if it outlasts its lease. */
@@ -123,9 +124,9 @@ public final class Migration {
       return;
     }
     if (done.isEmpty()) {
-      new StoppedBacklog(store.client(), stoppedKept).archive();
-      JobLimits.restore(store);
-      VolumeUsers.record(store);
+      JobLimits.restore(store); // First, because a full store may stop the other steps.
+ new StoppedBacklog(store.client(), stoppedKept).archive();
+ VolumeUsers.record(store);
     }
     if (level.includes(ClusterLevel.V0_10)) {
       deleteAll(ARCHIVE_AWARE);

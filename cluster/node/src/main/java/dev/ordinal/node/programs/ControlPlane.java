@@ -42,13 +42,17 @@ public final class ControlPlane implements AutoCloseable {
    *     use
    */
   public ControlPlane(Manager.Settings settings, Optional<InetSocketAddress> bloxApi) {
-    try (OrdinalClient client =
-        OrdinalClient.builder(settings.store()).name("control-plane").build()) {
-      new Migration(client, settings.stoppedKept()).beforeStart();
+    boolean hasAnswered;
+ try (OrdinalClient client = OrdinalClient.builder(settings.store()).name("control-plane").build()) {
+ hasAnswered = new Migration(client, settings.stoppedKept()).beforeStart();
     }
     this.store = ClusterStore.connectScheduler(settings.store(), "control-plane");
     try {
-      this.manager = Manager.on(store, settings);
+      if (!hasAnswered) {
+ var _ = store.currentAtStart();
+ new Migration(store.client(), settings.stoppedKept()).beforeStart();
+ }
+ this.manager = Manager.on(store, settings);
       stops.add(manager::close);
       this.daemons = Blox.on(store, bloxApi, settings.realm());
       stops.add(daemons::close);

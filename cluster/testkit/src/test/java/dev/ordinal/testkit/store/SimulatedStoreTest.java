@@ -180,9 +180,7 @@ class SimulatedStoreTest {
     put("a").orThrow();
     Mirror mirror = client.mirrorKeys(List.of(KEY));
 
-    assertThat(mirror.awaitLoaded().join().get(KEY).orElseThrow().value())
-        .hasToString("(left out)");
-    assertThat(mirror.awaitOrder(put("b").orThrow().order()).join().get(KEY).orElseThrow().value())
-        .hasToString("(left out)");
+    assertThat(mirror.awaitLoaded().join().get(KEY).orElseThrow().hasContent()).isFalse();
+ assertThat(mirror.awaitOrder(put("b").orThrow().order()).join().get(KEY).orElseThrow().hasContent()).isFalse();
   }
 }

@@ -78,7 +78,6 @@ class ReferenceTest {
     var tuning = TestCluster.withEtcd().andThen(config -> config.withPoolMetrics(List.of("node")));
     try (TestCluster store = TestCluster.start(folder, 2, tuning::apply)) {
       var pool = Requests.commit(Requests.transaction(Requests.createPool("node", "cpu=1")));
-      // A new store refuses pools until it has raised its feature level.
       await()
           .atMost(Duration.ofMinutes(1))
           .ignoreExceptions()

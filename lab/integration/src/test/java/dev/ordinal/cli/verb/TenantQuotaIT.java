@@ -63,7 +63,7 @@ class TenantQuotaIT {
           .hasToString("cpu=4/4 allocations=1");
       assertThat(team.admin().access().rules().rules())
           .contains(GRANT)
-          .containsAll(team.admin().access().rules().rules());
+          ;
       operator.admin().access().revoke(List.of(GRANT), false);
       assertThat(team.commit(charge)).isInstanceOf(Outcome.Invalid.class);
     }
