@@ -1,5 +1,6 @@
 package dev.ordinal.agent;
 
+import dev.ordinal.agent.life.ContainerExit;
 import dev.ordinal.agent.life.LifeAction;
 import dev.ordinal.agent.life.LifeEvent;
 import dev.ordinal.agent.life.TaskLife;
@@ -55,6 +56,7 @@ final class TaskRun {
   private final Outbox outbox;
   private final TaskMetadata metadata;
   private final TaskLife life;
+  private final ServerWatches servers;
   private final StartTrials trials;
   private final Function<String, Optional<LifeEvent.CutOff>> fence;
 
@@ -95,6 +97,7 @@ final class TaskRun {
     this.meter = new UsageMeter(host, task, sandbox, site.gpus());
     this.outbox = outbox;
     this.metadata = site.metadata().of(task, sandbox);
+    this.servers = new ServerWatches(host, task, this::spawn, events::offer);
     this.life = new TaskLife(TaskPlans.of(task));
   }
 
@@ -152,7 +155,8 @@ final class TaskRun {
     }
     return outbox.repeat(
         stored.lastStatus(),
-        task.containers().stream().anyMatch(each -> each.healthCheckType() != null));
+        !task.checks().isEmpty()
+            || task.containers().stream().anyMatch(each -> each.healthCheckType() != null));
   }
 
   /** Stops the task without a report, which could be taken for that of another machine. */
@@ -358,14 +362,15 @@ final class TaskRun {
       spawn(meter::run);
     }
     observer.accept(new LifeEvent.Started(name, running.start()));
+    servers.begin(name, running, isAdopted, observer);
   }
 
-  private static void follow(String name, RunningContainer running, Consumer<LifeEvent> observer)
+  private void follow(String name, RunningContainer running, Consumer<LifeEvent> observer)
       throws InterruptedException {
-    observer.accept(
-        new LifeEvent.Exited(
-            name,
-            running.awaitExit(health -> observer.accept(new LifeEvent.Checked(name, health)))));
+    ContainerExit exit =
+        running.awaitExit(health -> observer.accept(new LifeEvent.Checked(name, health)));
+    servers.end(name);
+    observer.accept(new LifeEvent.Exited(name, exit));
   }
 
   private PayloadMessage.OfContainer container(String name) {

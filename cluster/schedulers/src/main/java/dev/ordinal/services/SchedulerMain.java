@@ -46,7 +46,8 @@ public final class SchedulerMain extends Verb {
       converter = Grammar.Seconds.class,
       description =
           "How long a task behind a load balancer may finish its requests before it is"
-              + " stopped (default: ${DEFAULT-VALUE}).")
+              + " stopped, unless its service has the tag ordinal:drain"
+              + " (default: ${DEFAULT-VALUE}).")
   private int drainSeconds = 30;
 
   @Option(

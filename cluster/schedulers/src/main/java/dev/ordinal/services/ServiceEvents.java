@@ -104,15 +104,16 @@ record ServiceEvents(ClusterStore store, InstantSource clock, ManagedService see
 
   /** Reports something once for each deployment, as long as the event is kept. */
   void tellOncePerDeployment(Notice notice) {
+    if (!hasToldOfDeployment(service(), notice)) {
+      change(present -> hasToldOfDeployment(present, notice) ? present : telling(present, notice));
+    }
+  }
 
-    change(present -> {
-      long begun = present.deployments().getFirst().createdAt().millis();
-      boolean isTold =
-          present.events().stream()
-              .takeWhile(event -> event.createdAt().millis() >= begun)
-              .anyMatch(event -> event.subject().isSameProblem(notice.subject()));
-      return isTold ? present : telling(present, notice);
-    });
+  private static boolean hasToldOfDeployment(Service service, Notice notice) {
+    long begun = service.deployments().getFirst().createdAt().millis();
+    return service.events().stream()
+        .takeWhile(event -> event.createdAt().millis() >= begun)
+        .anyMatch(event -> event.subject().isSameProblem(notice.subject()));
   }
 
   private static boolean hasTold(Service service, Notice notice) {

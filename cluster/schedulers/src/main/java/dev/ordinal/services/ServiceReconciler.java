@@ -7,6 +7,7 @@ import dev.ordinal.kit.Reconciler.Revisit;
 import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.DrainTag;
 import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.ServiceRecords;
@@ -14,7 +15,9 @@ import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.OutdatedImage;
 import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.model.ServiceDeployment.Status;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Needs;
@@ -157,7 +160,7 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
           new Traffic(
               managed,
               seen.targets(service),
-              pace.draining(),
+              DrainTag.of(seen, service).orElse(pace.draining()),
               facts::isOnHost,
               task -> FeatureRows.of(seen, service, task.startedBy()).hasAliases());
     }
@@ -205,9 +208,13 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
       if (!explain(waits, targets) && next != Revisit.NEXT) {
         next = Revisit.SOON;
       }
+      List<OutdatedImage> outdated = OutdatedImage.in(service, own);
       monitor
           .complete(managed, plan)
+          // A rollback has no better image to offer.
+          .filter(_ -> outdated.isEmpty() || managed.latest().status() != Status.IN_PROGRESS)
           .ifPresentOrElse(steps::complete, () -> steps.settle(own, plan));
+      outdated.stream().limit(1).map(ServiceWarnings::of).forEach(events::tellOncePerDeployment);
       return next;
     }
 

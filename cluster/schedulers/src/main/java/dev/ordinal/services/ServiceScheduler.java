@@ -29,7 +29,8 @@ public final class ServiceScheduler implements AutoCloseable {
    * Times that tasks are given.
    *
    * @param healthyAfter how long a task has to run before it counts as healthy
-   * @param draining how long a task behind a load balancer may finish its requests
+   * @param draining how long a task behind a load balancer may finish its requests, unless its
+   *     service has its own time
    */
   public record Pace(Duration healthyAfter, Duration draining) {
     /** Enough for load balancers to notice, and for short requests to finish. */

@@ -127,7 +127,7 @@ record ServiceSteps(ServiceEvents events) {
             .filter(stop -> stop.reason().equals(Health.FAILED_CONTAINER_CHECKS))
             .map(stop -> stop.task().id())
             .toList();
-    List<Notice> messages = new ArrayList<>();
+    List<Notice> messages = new ArrayList<>(ServiceWarnings.ofServers(stops));
     if (!unhealthy.isEmpty()) {
       messages.add(
           Notice.plain(ServiceEvents.named(unhealthy) + " failed container health checks."));

@@ -7,6 +7,8 @@ import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.ServerCheck;
+import dev.ordinal.manager.model.ServerChecks;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.placement.NoEffect;
@@ -51,9 +53,20 @@ public final class TaskFacts {
    * none, or if its agent is too old to run them.
    */
   public Optional<Duration> checkTime(Task task) {
-    return checkTimes
-        .computeIfAbsent(task.taskDefinitionArn(), this::longestCheckTime)
-        .filter(_ -> runsChecks(task));
+    Optional<Duration> ofCommands =
+        checkTimes
+            .computeIfAbsent(task.taskDefinitionArn(), this::longestCheckTime)
+            .filter(_ -> runsChecks(task));
+    Stream<Duration> ofServers =
+        ServerChecks.of(task).filter(_ -> checksServers(task)).map(ServerCheck::verdictTime);
+    return Stream.concat(ofCommands.stream(), ofServers).max(Comparator.naturalOrder());
+  }
+
+  /** An agent may have been replaced by an older one. */
+  private boolean checksServers(Task task) {
+    return seen.instance(task.clusterName(), task.instanceId())
+        .filter(instance -> instance.has(Capabilities.SERVER_CHECKS))
+        .isPresent();
   }
 
   private Optional<Duration> longestCheckTime(String definitionArn) {

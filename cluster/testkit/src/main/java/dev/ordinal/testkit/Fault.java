@@ -1,7 +1,8 @@
 package dev.ordinal.testkit;
 
 /**
- * The kinds of random faults. Each ends by itself within three minutes. Later releases add kinds.
+ * The kinds of random faults. Each ends within three minutes, unless it says otherwise. Later
+ * releases add kinds.
  */
 public enum Fault {
   /** The store has no leader, and the answers on their way are lost. */
@@ -30,6 +31,8 @@ public enum Fault {
   LOST_INSTANCE,
   /** A container exits with 1. */
   FAILED_TASK,
+  /** The server of a task with a check from outside hangs, until the task is replaced. */
+  HUNG_SERVER,
   /** No container starts on an instance. */
   FAILED_START,
   /** The containers of an instance run until their stop timeout. */

@@ -114,6 +114,7 @@ final class RandomFaults {
       case LOST_INSTANCE -> instance().ifPresent(one -> powerOff(one, time));
       case FAILED_TASK ->
           instance().flatMap(one -> any(one.engine().running().stream())).ifPresent(this::fail);
+      case HUNG_SERVER -> instance().ifPresent(this::hangServer);
       case FAILED_START -> instance().ifPresent(one -> one.failStarts(time));
       case SLOW_STOP -> instance().ifPresent(one -> one.slowStops(time));
       case STOPPED_ENGINE -> instance().ifPresent(one -> one.stopEngine(time));
@@ -150,6 +151,11 @@ final class RandomFaults {
   private void powerOff(SimulatedInstance instance, Duration time) {
     instance.powerOff();
     loop.fault(time, instance::powerOn);
+  }
+
+  private void hangServer(SimulatedInstance instance) {
+    any(instance.engine().running().stream().filter(each -> !each.task().checks().isEmpty()))
+        .ifPresent(container -> instance.hangServer(container.taskId()));
   }
 
   private void fail(SimulatedContainer container) {

@@ -8,6 +8,7 @@ import dev.ordinal.testkit.loop.EventLoop;
 import dev.ordinal.testkit.loop.SimulatedProcess;
 import dev.ordinal.testkit.machine.SimulatedContainer;
 import dev.ordinal.testkit.machine.SimulatedEngine;
+import dev.ordinal.testkit.machine.SimulatedServer;
 import dev.ordinal.testkit.network.Uplink;
 import java.time.Duration;
 import java.util.List;
@@ -199,6 +200,39 @@ public final class SimulatedInstance {
   /** Makes every pull of an image fail, as if the registry did not answer. */
   public void failPulls(Duration duration) {
     fault("pulls no image", duration, engine.impair(SimulatedEngine.Defect.FAILS_PULLS));
+  }
+
+  /** Makes the registry refuse every pull, while the instance has all images in its cache. */
+  public void refuseLogins(Duration duration) {
+    fault("has no login", duration, engine.impair(SimulatedEngine.Defect.LACKS_LOGIN));
+  }
+
+  /** Makes the servers of a running task accept connections, but never answer again. */
+  public void hangServer(String taskId) {
+    servers(taskId, "hangs").forEach(server -> server.enter(SimulatedServer.State.HANGS));
+  }
+
+  /** Makes them refuse connections from now on, while their containers keep running. */
+  public void endServer(String taskId) {
+    servers(taskId, "ends").forEach(server -> server.enter(SimulatedServer.State.HAS_ENDED));
+  }
+
+  /** Makes them take {@code delay} for each answer from now on. */
+  public void slowServer(String taskId, Duration delay) {
+    servers(taskId, "slows down").forEach(server -> server.delay(delay));
+  }
+
+  private List<SimulatedServer> servers(String taskId, String fault) {
+    if (!runningTasks().contains(taskId)) {
+      throw new IllegalArgumentException(
+          "%s runs no task %s; it runs %s".formatted(name(), taskId, runningTasks()));
+    }
+    loop.announce("the server of task %s %s".formatted(taskId, fault));
+    loop.markActive();
+    return engine.running().stream()
+        .filter(container -> container.taskId().equals(taskId))
+        .map(SimulatedContainer::probe)
+        .toList();
   }
 
   /** Makes every start fail for lack of space. The agent notices that within 10 s. */

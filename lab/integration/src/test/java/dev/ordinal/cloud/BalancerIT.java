@@ -19,10 +19,13 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,6 +45,8 @@ class BalancerIT {
 
   /** So many answers in a row tell who there is. */
   private static final int ROUND = 12;
+
+  private static final ConditionFactory WAIT = await().pollInterval(Duration.ofMillis(250));
 
   @TempDir private Path folder;
 
@@ -85,8 +90,8 @@ class BalancerIT {
     http.close();
   }
 
-  @Test
-  void noRequestIsLostWhileTasksGoAndOthersTakeTheirPlace() throws Exception {
+  /** Creates a service of two tasks, and returns their processes once both answer. */
+  private SortedSet<String> create(String labels, String tags) throws Exception {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     Path classes =
         Path.of(HttpTask.class.getProtectionDomain().getCodeSource().getLocation().toURI());
@@ -95,25 +100,67 @@ class BalancerIT {
         """
         {'family': 'site', 'containerDefinitions': [
           {'name': 'web', 'image': 'any', 'memory': 64, 'portMappings': [{'containerPort': 80}],
-           'command': ['%s', '-XX:TieredStopAtLevel=1', '-cp', '%s', '%s']}]}
+           'dockerLabels': {%s}, 'command': ['%s', '-XX:TieredStopAtLevel=1', '-cp', '%s', '%s']}]}
         """
-            .formatted(java, classes, HttpTask.class.getName()));
+            .formatted(labels, java, classes, HttpTask.class.getName()));
     ecs.call(
         "CreateService",
         """
         {'serviceName': 'site', 'taskDefinition': 'site', 'desiredCount': 2, 'loadBalancers': [
-          {'targetGroupArn': 'web', 'containerName': 'web', 'containerPort': 80}]}
-        """);
-    await().ignoreExceptions().until(() -> whoAnswers().size() == 2);
-    SortedSet<String> both = whoAnswers();
+          {'targetGroupArn': 'web', 'containerName': 'web', 'containerPort': 80}], 'tags': [%s]}
+        """
+            .formatted(tags));
+    WAIT.ignoreExceptions().until(() -> whoAnswers().size() == 2);
+    return whoAnswers();
+  }
+
+  @Test
+  void aServerThatHangsIsReplaced() throws Exception {
+    SortedSet<String> both =
+        create("'ordinal.health-check': 'auto://:80 interval=1 timeout=2'", "");
+
+    assertThat(new ProcessBuilder("sh", "-c", "kill -STOP " + both.first()).start().waitFor())
+        .isZero();
+
+    WAIT.until(() -> ProcessHandle.of(Long.parseLong(both.first())).isEmpty());
+    WAIT.ignoreExceptions().until(() -> whoAnswers().size() == 2);
+    assertThat(whoAnswers()).contains(both.last()).doesNotContain(both.first());
+    assertThat(ecs.call("DescribeServices", "{'services': ['site']}").toString())
+        .contains("is unhealthy due to (reason http://:80/ does not answer within 2 s)");
+  }
+
+  /** HAProxy does not send a POST again, and these outlast the scheduler's own drain time. */
+  @Test
+  void noSlowRequestFailsDuringADeployment() throws Exception {
+    SortedSet<String> old = create("", "{'key': 'ordinal:drain', 'value': '11s'}");
+    HttpRequest slow =
+        HttpRequest.newBuilder(proxy.front().resolve("/?" + DRAINING.plusSeconds(3)))
+            .POST(HttpRequest.BodyPublishers.noBody())
+            .build();
+    List<CompletableFuture<HttpResponse<String>>> sent = new ArrayList<>();
+
+    ecs.call("UpdateService", "{'service': 'site', 'forceNewDeployment': true}");
+    WAIT.until(() -> {
+      sent.add(http.client().sendAsync(slow, HttpResponse.BodyHandlers.ofString()));
+      return stopped() == 2;
+    });
+
+    assertThat(sent).extracting(each -> each.join().statusCode()).containsOnly(200);
+    assertThat(sent).extracting(each -> each.join().body()).containsAnyElementsOf(old);
+    assertThat(whoAnswers()).doesNotContainAnyElementsOf(old);
+  }
+
+  @Test
+  void noRequestIsLostWhileTasksGoAndOthersTakeTheirPlace() throws Exception {
+    SortedSet<String> both = create("", "");
 
     // From here on each request must be answered, or this fails.
     ecs.call("UpdateService", "{'service': 'site', 'desiredCount': 1}");
-    await().until(() -> whoAnswers().size() == 1 && stopped() == 1);
+    WAIT.until(() -> whoAnswers().size() == 1 && stopped() == 1);
     assertThat(both).containsAll(whoAnswers());
 
     ecs.call("UpdateService", "{'service': 'site', 'desiredCount': 2, 'forceNewDeployment': true}");
-    await().until(() -> whoAnswers().size() == 2 && stopped() == 2);
+    WAIT.until(() -> whoAnswers().size() == 2 && stopped() == 2);
     assertThat(whoAnswers()).doesNotContainAnyElementsOf(both);
   }
 

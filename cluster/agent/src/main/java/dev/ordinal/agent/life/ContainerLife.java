@@ -2,6 +2,7 @@ package dev.ordinal.agent.life;
 
 import dev.ordinal.agent.life.ContainerPlan.Until;
 import dev.ordinal.manager.model.Container.Observed;
+import dev.ordinal.manager.model.ContainerWarnings;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.MachineFault;
 import dev.ordinal.manager.model.TaskReport;
@@ -33,6 +34,8 @@ final class ContainerLife {
   private final ContainerPlan plan;
   private Phase phase = Phase.NEW;
   private HealthStatus health = HealthStatus.UNKNOWN;
+
+  private ServerHealth servers = new ServerHealth();
 
   /** The latest one; null: it has never run. */
   private @Nullable ContainerStart start;
@@ -104,6 +107,7 @@ final class ContainerLife {
     phase = Phase.RUNNING;
     start = facts;
     exit = null;
+    servers = new ServerHealth();
     health = Objects.requireNonNullElse(facts.observed().healthStatus(), HealthStatus.UNKNOWN);
   }
 
@@ -111,7 +115,15 @@ final class ContainerLife {
     health = result;
   }
 
+  /** A server that is told to stop may refuse connections. */
+  void probed(LifeEvent.Probed event) {
+    if (phase == Phase.RUNNING && event.run().equals(start)) {
+      servers.take(event);
+    }
+  }
+
   void exited(ContainerExit how) {
+    servers.end();
     phase = restartsAfter(how) && phase == Phase.RUNNING ? Phase.EXITED : Phase.ENDED;
     exit = how;
     health = health == HealthStatus.HEALTHY ? HealthStatus.UNKNOWN : health;
@@ -177,13 +189,17 @@ final class ContainerLife {
         end == null ? null : end.code(),
         reason(end),
         start == null ? List.of() : start.bindings(),
-        new Observed(seen.runtimeId(), seen.imageDigest(), health, seen.networkInterfaces()));
+        new Observed(
+            seen.runtimeId(), seen.imageDigest(), servers.with(health), seen.networkInterfaces()));
   }
 
   /** A reason can quote the task's own words, which must not pass for a mark. */
   private @Nullable String reason(@Nullable ContainerExit end) {
     String failure = end == null ? null : end.reason();
-    String reason = failure == null && hasRun() ? warning : failure;
+    String reason =
+        failure == null && hasRun()
+            ? new ContainerWarnings(warning, servers.notes()).reason()
+            : failure;
     if (reason == null) {
       return null;
     }

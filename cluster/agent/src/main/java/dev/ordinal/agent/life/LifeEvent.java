@@ -49,6 +49,15 @@ public sealed interface LifeEvent {
   /** The container's health check has a result. */
   record Checked(String container, HealthStatus health) implements LifeEvent {}
 
+  /**
+   * A check from outside has a new verdict.
+   *
+   * @param run the start of the container that was checked
+   * @param hasCommand whether the container also has a health check of its own
+   */
+  record Probed(String container, ContainerStart run, boolean hasCommand, ServerVerdict verdict)
+      implements LifeEvent {}
+
   /** The container has exited. */
   record Exited(String container, ContainerExit exit) implements LifeEvent {}
 }

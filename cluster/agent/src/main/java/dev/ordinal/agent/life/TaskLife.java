@@ -72,6 +72,7 @@ public final class TaskLife {
       case LifeEvent.Failed(var name, var reason, var fault) ->
           container(name).failed(reason, fault);
       case LifeEvent.Checked(var name, var health) -> container(name).checked(health);
+      case LifeEvent.Probed probed -> container(probed.container()).probed(probed);
       case LifeEvent.Exited(var name, var exit) -> container(name).exited(exit);
     }
   }

@@ -42,6 +42,7 @@ final class DockerContainer implements RunningContainer {
   private final String id;
   private final JsonNode first;
   private final ContainerStart start;
+  private final Optional<ServerProbe> probe;
   private final Supplier<Thread> copier;
   private final DockerEnding ending;
   private final boolean hasPause;
@@ -75,6 +76,7 @@ final class DockerContainer implements RunningContainer {
             ? ContainerShape.hasJoinedPause(described)
             : ContainerShape.needsPause(settings.task());
     JsonNode network = (isShared && hasPause ? pause() : described).path("NetworkSettings");
+    this.probe = new DockerFacts(settings, described, network).probe();
     this.start =
         new ContainerStart(
             time(first, "StartedAt").toEpochMilli(),
@@ -111,6 +113,11 @@ final class DockerContainer implements RunningContainer {
   @Override
   public ContainerStart start() {
     return start;
+  }
+
+  @Override
+  public ServerProbe probe() {
+    return probe.orElseGet(RunningContainer.super::probe);
   }
 
   @Override

@@ -2,10 +2,12 @@ package dev.ordinal.agent.runtime;
 
 import dev.ordinal.manager.model.Container.NetworkBinding;
 import dev.ordinal.manager.model.HealthStatus;
+import java.net.InetAddress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -89,6 +91,14 @@ record DockerFacts(ContainerSettings settings, JsonNode described, JsonNode netw
           .ifPresent(bindings::add);
     }
     return bindings;
+  }
+
+  /** Empty if the container has no address. */
+  Optional<ServerProbe> probe() {
+    return settings.networkMode().equals(ContainerSettings.HOST)
+        ? Optional.of(SocketProbe.onHost())
+        : Optional.ofNullable(endpoint())
+            .map(own -> SocketProbe.at(InetAddress.ofLiteral(own.address())));
   }
 
   private ContainerFacts.@Nullable Endpoint endpoint() {

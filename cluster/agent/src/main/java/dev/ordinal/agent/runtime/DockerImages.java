@@ -36,7 +36,7 @@ final class DockerImages {
   /** A pull may wait so long behind others that move. */
   private static final Duration QUEUED_MAX = Duration.ofMinutes(30);
 
-  private static final String FAILURE = "CannotPullContainerError: ";
+  static final String FAILURE = "CannotPullContainerError: ";
 
   private final Engine engine;
   private final DockerLogins logins;
@@ -66,7 +66,7 @@ final class DockerImages {
    */
   Optional<String> provide(String task, PayloadMessage.OfContainer container)
       throws StartFailed, InterruptedException {
-    return provide(task, container.image(), container);
+    return provide(task, container, Optional.empty(), CachedImages.ALLOWED);
   }
 
   /**
@@ -74,23 +74,26 @@ final class DockerImages {
    * registry has runs as it is on this machine.
    */
   Optional<String> provide(
-      String task, PayloadMessage.OfContainer container, Optional<String> digest)
+      String task,
+      PayloadMessage.OfContainer container,
+      Optional<String> digest,
+      CachedImages cached)
       throws StartFailed, InterruptedException {
     try {
       return digest.isEmpty()
-          ? provide(task, container)
-          : providePinned(task, container, digest.get());
+          ? provideNamed(task, container.image(), container, cached)
+          : providePinned(task, container, digest.get(), cached);
     } catch (Engine.Unanswered hung) {
       throw new StartFailed(FAILURE + hung.getMessage(), MachineFault.INSTANCE);
     }
   }
 
   private Optional<String> providePinned(
-      String task, PayloadMessage.OfContainer container, String digest)
+      String task, PayloadMessage.OfContainer container, String digest, CachedImages cached)
       throws StartFailed, InterruptedException {
     String image = container.image();
     try {
-      return provide(task, ImageNames.pinned(image, digest), container);
+      return provideNamed(task, ImageNames.pinned(image, digest), container, cached);
     } catch (StartFailed missing) {
       pulled.hold(task, ImageNames.tagged(image));
       // With the image store of containerd, an image that was built here has a digest too.
@@ -105,8 +108,11 @@ final class DockerImages {
       if (!isLocal) {
         throw missing;
       }
+      String cause = "the deployment's digest cannot be pulled: " + digest;
       return Optional.of(
-          Container.CACHED_IMAGE + "the deployment's digest cannot be pulled: " + digest);
+          mayBeOutdated(image, container)
+              ? cached.fallBack(cause, missing.fault())
+              : Container.CACHED_IMAGE + cause);
     }
   }
 
@@ -116,7 +122,8 @@ final class DockerImages {
     return digest.isPresent() && !isCached(pinned) ? image : pinned;
   }
 
-  private Optional<String> provide(String task, String image, PayloadMessage.OfContainer container)
+  private Optional<String> provideNamed(
+      String task, String image, PayloadMessage.OfContainer container, CachedImages cached)
       throws StartFailed, InterruptedException {
     String tagged = ImageNames.tagged(image);
     pulled.hold(task, tagged);
@@ -132,16 +139,37 @@ final class DockerImages {
       pulled.reclaim(() -> true);
       failure = pull(tagged, container);
     }
-    if (failure.isPresent()) {
-      if (!isCached(image)) {
-        throw new StartFailed(FAILURE + failure.get().cause(), failure.get().fault());
-      }
-      LOG.atWarn()
-          .addKeyValue("image", image)
-          .addKeyValue("cause", failure.get().cause())
-          .log("a pull failed; using the cached image");
+    if (failure.isEmpty()) {
+      return Optional.empty();
     }
-    return failure.map(each -> Container.CACHED_IMAGE + "the pull failed: " + each.cause());
+    String cause = failure.get().cause();
+    if (!isCached(image)) {
+      throw new StartFailed(FAILURE + cause, failure.get().fault());
+    }
+    String warning =
+        mayBeOutdated(image, container)
+            ? cached.fallBack(cause, failure.get().fault())
+            : Container.CACHED_IMAGE + "the pull failed: " + cause;
+    LOG.atWarn()
+        .addKeyValue("image", image)
+        .addKeyValue("cause", cause)
+        .log("a pull failed; using the cached image");
+    return Optional.of(warning);
+  }
+
+  /**
+   * Whether a cached image stands for a tag of a registry, and was not built here. The image store
+   * of containerd gives every image its ID as its digest, so that proves nothing.
+   */
+  private boolean mayBeOutdated(String image, PayloadMessage.OfContainer container)
+      throws InterruptedException {
+    if (image.contains("@")) {
+      return false;
+    }
+    String digest = digest(image, image);
+    String id = engine.imageId(image).orElse("");
+    return container.registryAuthentication() != null
+        || (digest != null && (!digest.equals(id) || pulled.has(id)));
   }
 
   /** Returns why it failed. A public image is pulled even if the logins cannot be read. */

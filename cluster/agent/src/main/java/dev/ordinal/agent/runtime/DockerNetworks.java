@@ -5,6 +5,8 @@ import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.net.Inet4Address;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -66,8 +68,25 @@ final class DockerNetworks {
 
   /** Finds the task's network, with its IPv4 gateway. */
   Optional<Found> find(PayloadMessage.OfTask task) throws StartFailed, InterruptedException {
+    return find(provide(task).orElse(DEFAULT));
+  }
+
+  /**
+   * Whether the agent can connect to the addresses of containers. It cannot if their gateway is in
+   * another network namespace, as with a rootless engine or an agent in a container.
+   */
+  boolean isReachable() throws InterruptedException {
+    Optional<InetAddress> gateway = find(chosen.orElse(DEFAULT)).flatMap(Found::gateway);
+    try {
+      return gateway.isEmpty() || NetworkInterface.getByInetAddress(gateway.get()) != null;
+    } catch (SocketException unknown) {
+      return false;
+    }
+  }
+
+  private Optional<Found> find(String name) throws InterruptedException {
     return engine
-        .inspect("/networks/" + Engine.escape(provide(task).orElse(DEFAULT)))
+        .inspect("/networks/" + Engine.escape(name))
         .map(network ->
             new Found(
                 network.path("Id").asString(""),

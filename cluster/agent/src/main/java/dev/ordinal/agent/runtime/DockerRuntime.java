@@ -154,6 +154,9 @@ public final class DockerRuntime implements ContainerRuntime {
     List<Attribute> capabilities = new ArrayList<>(Capabilities.ofDocker());
     capabilities.add(Attribute.of(Capabilities.DIRECTORY, null));
     capabilities.add(Attribute.of(Capabilities.TEAM_NAMES, null));
+    if (isHere() && networks().isReachable()) {
+      capabilities.add(Attribute.of(Capabilities.SERVER_CHECKS, null));
+    }
     if (cgroups().isEmpty()) {
       LOG.atWarn()
           .log(

@@ -128,7 +128,9 @@ final class DockerSandbox implements TaskSandbox {
   @Override
   public Optional<String> pull(PayloadMessage.OfContainer container)
       throws StartFailed, InterruptedException {
-    return runtime.images().provide(task.arn(), container, digest(container));
+    return runtime
+        .images()
+        .provide(task.arn(), container, digest(container), CachedImages.of(task));
   }
 
   private Optional<String> digest(PayloadMessage.OfContainer container) {

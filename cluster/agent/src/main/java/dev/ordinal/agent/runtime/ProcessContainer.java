@@ -88,6 +88,11 @@ final class ProcessContainer implements RunningContainer {
     return command;
   }
 
+  @Override
+  public ServerProbe probe() {
+    return SocketProbe.ofProcess(start.bindings());
+  }
+
   ContainerFacts facts(ContainerSettings settings) {
     Instant started = Instant.ofEpochMilli(start.atMillis());
     return new ContainerFacts(

@@ -103,6 +103,7 @@ public final class ProcessRuntime implements ContainerRuntime {
   @Override
   public List<Attribute> capabilities() {
     List<Attribute> own = new ArrayList<>(Capabilities.ofProcesses());
+    own.add(Attribute.of(Capabilities.SERVER_CHECKS, null));
     if (isStandIn) {
       own.add(Attribute.of(ImageNeed.STAND_IN, null));
     }

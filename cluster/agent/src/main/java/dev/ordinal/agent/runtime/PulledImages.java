@@ -75,6 +75,11 @@ final class PulledImages {
     }
   }
 
+  /** Whether a pull has brought the image with this ID. */
+  synchronized boolean has(String id) {
+    return names.containsKey(id);
+  }
+
   void release(String task) {
     held.removeAll(task);
   }

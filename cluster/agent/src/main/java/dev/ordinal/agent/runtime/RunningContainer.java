@@ -2,6 +2,7 @@ package dev.ordinal.agent.runtime;
 
 import dev.ordinal.agent.life.ContainerExit;
 import dev.ordinal.agent.life.ContainerStart;
+import dev.ordinal.agent.life.ServerAnswer;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.protocol.ExecRequest;
 import java.io.IOException;
@@ -32,6 +33,11 @@ public interface RunningContainer {
     throw new IOException(
         "This instance only simulates containers, so it cannot run a command. Use an instance"
             + " that runs processes or Docker.");
+  }
+
+  /** What reaches its servers. */
+  default ServerProbe probe() {
+    return (_, answers) -> answers.accept(ServerAnswer.Plain.NOT_ASKED);
   }
 
   /** Reads the counters of one run. After {@link #awaitExit} it does not wait. */

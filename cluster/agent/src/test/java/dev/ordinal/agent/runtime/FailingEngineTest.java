@@ -174,7 +174,7 @@ class FailingEngineTest {
   void anImageWithoutADigestRunsAlthoughItsDeploymentHasOne() throws Exception {
     Optional<String> digest = Optional.of("sha256:1");
 
-    assertThat(images().provide("task", running("a"), digest).orElseThrow())
+    assertThat(images().provide("task", running("a"), digest, CachedImages.REFUSED).orElseThrow())
         .contains("digest cannot be pulled");
     assertThat(images().choose("a", digest)).isEqualTo("a");
     present.add("a@sha256:1");

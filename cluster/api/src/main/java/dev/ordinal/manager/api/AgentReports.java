@@ -115,7 +115,7 @@ public record AgentReports(ApiContext site) {
   private Task.Progress after(Task task, TaskReport report, Catalog catalog) {
     // A task must be able to stop even if a faulty program has damaged its definition.
     return Charges.definition(catalog, task)
-        .map(found -> new ReportReading(found).after(task.progress(), report, site.now()))
+        .map(found -> new ReportReading(found).after(task, report, site.now()))
         .orElseGet(() -> task.progress().after(report, site.now()));
   }
 

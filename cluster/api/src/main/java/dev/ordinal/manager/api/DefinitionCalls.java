@@ -7,13 +7,17 @@ import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.api.DescribedDefinition.Status;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.FeatureRows;
+import dev.ordinal.manager.catalog.Versions;
 import dev.ordinal.manager.model.Attribute;
+import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.ContainerDefinition;
+import dev.ordinal.manager.model.DockerLabels;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Kept;
 import dev.ordinal.manager.model.PlacementConstraint;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.ResourceName;
+import dev.ordinal.manager.model.ServerChecks;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Tags;
 import dev.ordinal.manager.model.TaskDefinition;
@@ -77,6 +81,10 @@ record DefinitionCalls(ApiContext site) {
     if (length > LENGTH_MAX) {
       throw EcsException.client(
           "A task definition has at most %d characters, this one %d.", LENGTH_MAX, length);
+    }
+    if (sent.stream().anyMatch(ServerChecks::isAskedBy)) {
+      String use = "The label " + DockerLabels.HEALTH_CHECK;
+      Versions.require(site.store().latest(), ClusterLevel.V0_7, use); // NEXT-LEVEL
     }
     List<Tag> tags = Tags.checked(asked.tags());
     // Stored without host ports, so that no scheduler of any release reserves one.

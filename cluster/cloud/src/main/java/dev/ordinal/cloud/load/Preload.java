@@ -104,7 +104,7 @@ final class Preload implements AutoCloseable {
     String instance = instances.get(number % instances.size());
     Launch pending = engine.launch(tasks, TaskTemplate.id("preload", number), List.of(instance));
     Task task = pending.places().getFirst();
-    Task.Progress started = new ReportReading(definition).after(task.progress(), RUNNING, longAgo);
+    Task.Progress started = new ReportReading(definition).after(task, RUNNING, longAgo);
     return new Launch(List.of(task.with(started)), pending.need(), false, false);
   }
 

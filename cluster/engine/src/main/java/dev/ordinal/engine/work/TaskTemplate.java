@@ -5,6 +5,7 @@ import dev.ordinal.manager.attempt.Overruns;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.LimitRows;
+import dev.ordinal.manager.catalog.TaskChecks;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.json.Times;
@@ -180,7 +181,10 @@ public record TaskTemplate(
     // Only what runs on the first one is guarded.
     List<String> allowed = dependsOnTasks() ? instances.subList(0, 1) : instances;
     return new Launch(
-        allowed.stream().map(instance -> task(id, instance, need, occasion)).toList(),
+        allowed.stream()
+            .map(instance -> task(id, instance, need, occasion))
+            .map(task -> TaskChecks.addTo(task, definition, occasion.seen()))
+            .toList(),
         need,
         rules.distinctInstance(),
         dependsOnTasks(),

@@ -190,6 +190,7 @@ public final class Draft extends Catalog {
   /** Replaces the tags of a resource. Whoever creates a resource calls this, even without tags. */
   public void setTags(ResourceName resource, List<Tag> tags) {
     Entitlement.checkTagChange(resource.kind(), tags(resource), tags);
+    DrainTag.checkChange(this, resource, tags);
     if (!tags.isEmpty()) {
       view.put(Keys.tags(resource), Documents.write(new StoredTags(tags)));
     } else if (!tags(resource).isEmpty()) {

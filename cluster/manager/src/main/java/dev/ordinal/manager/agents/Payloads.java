@@ -4,6 +4,8 @@ import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ContainerDefinition.PortMapping;
+import dev.ordinal.manager.model.ContainerWarnings;
+import dev.ordinal.manager.model.ServerChecks;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskDefinition.Volume;
@@ -35,6 +37,13 @@ final class Payloads {
 
   private Payloads() {}
 
+  /**
+   * What a task is to its service or environment.
+   *
+   * @param needsFreshImages whether it must fail if an image cannot be pulled
+   */
+  record Role(boolean isDaemon, boolean needsFreshImages) {}
+
   static String frame(String type, Object message) {
     return MAPPER.writeValueAsString(new Frame<>(type, message));
   }
@@ -49,7 +58,7 @@ final class Payloads {
       TaskDefinition definition,
       Function<ContainerDefinition, ContainerValues> values,
       Provisions provisions,
-      boolean isDaemon) {
+      Role role) {
     return new PayloadMessage.OfTask(
         task.taskArn(),
         definition.family(),
@@ -67,11 +76,20 @@ final class Payloads {
         definition.ipcMode(),
         task.progress().containers().stream().flatMap(Payloads::gpus).toList(),
         task.progress().lastStatus(),
-        launch(task, provisions, isDaemon));
+        launch(task, provisions, role));
   }
 
-  private static PayloadMessage.OfLaunch launch(
-      Task task, Provisions provisions, boolean isDaemon) {
+  private static PayloadMessage.OfLaunch launch(Task task, Provisions provisions, Role role) {
+    List<PayloadMessage.OfChecks> checks =
+        task.progress().containers().stream()
+            .map(each ->
+                new PayloadMessage.OfChecks(
+                    each.name(),
+                    ServerChecks.of(task, each.name()),
+                    each.health(),
+                    ContainerWarnings.in(each.reason()).check()))
+            .filter(each -> !each.checks().isEmpty())
+            .toList();
     return new PayloadMessage.OfLaunch(
         task.clusterName(),
         task.group().startsWith(SERVICE) ? task.group().substring(SERVICE.length()) : null,
@@ -80,7 +98,9 @@ final class Payloads {
         task.setup().enableExecuteCommand(),
         task.limits().lostAfterSeconds(),
         provisions.equals(Provisions.NONE) ? null : provisions,
-        isDaemon ? true : null);
+        role.isDaemon() ? true : null,
+        checks.isEmpty() ? null : checks,
+        role.needsFreshImages() ? true : null);
   }
 
   private static Stream<Association> gpus(Container container) {

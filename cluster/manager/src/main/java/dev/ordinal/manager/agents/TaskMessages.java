@@ -8,6 +8,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Confinements;
+import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.VolumeRows;
 import dev.ordinal.manager.directory.Rendezvous;
 import dev.ordinal.manager.directory.TaskProvisions;
@@ -18,6 +19,7 @@ import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.ResourceName;
+import dev.ordinal.manager.model.ServiceDeployment;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
@@ -147,7 +149,7 @@ record TaskMessages(
             definition,
             each -> Objects.requireNonNull(values.get(each)),
             provisions,
-            isDaemon(task)));
+            new Payloads.Role(isDaemon(task), needsFreshImages(task))));
   }
 
   /** Such a task cannot start. To stop it, the agent needs only the names of its containers. */
@@ -189,7 +191,21 @@ record TaskMessages(
         definition,
         each -> ContainerValues.plain(each, Payloads.overrides(task, each)),
         provisions,
-        isDaemon(task));
+        new Payloads.Role(isDaemon(task), false));
+  }
+
+  /**
+   * Whether the task's deployment replaces another one, or has a circuit breaker. Any other task is
+   * better run with an old image than not at all.
+   */
+  private boolean needsFreshImages(Task task) {
+    return TaskProvisions.serviceOf(catalog, task)
+        .filter(service -> !task.isRunning() && service.isOfNewest(task))
+        .map(service -> ServiceRecords.joined(catalog, service))
+        .filter(each -> each.latest().status() == ServiceDeployment.Status.IN_PROGRESS)
+        .filter(
+            each -> each.service().deployments().size() > 1 || each.settings().breaker().enable())
+        .isPresent();
   }
 
   private boolean isDaemon(Task task) {

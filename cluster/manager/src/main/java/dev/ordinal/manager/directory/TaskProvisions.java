@@ -101,7 +101,7 @@ public record TaskProvisions(ClusterStore store, Task task, TaskDefinition defin
     }
   }
 
-  static Optional<Service> serviceOf(Catalog seen, Task task) {
+  public static Optional<Service> serviceOf(Catalog seen, Task task) {
     Matcher group = GROUP.matcher(task.group());
     return group.matches() ? seen.service(task.clusterName(), group.group(1)) : Optional.empty();
   }

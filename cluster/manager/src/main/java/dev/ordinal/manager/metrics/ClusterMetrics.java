@@ -19,6 +19,7 @@ import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.OutdatedImage;
 import dev.ordinal.manager.model.Quarantine;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.ServiceDeployment;
@@ -133,6 +134,10 @@ final class ClusterMetrics {
             .filter(task -> task.progress().healthStatus() == HealthStatus.UNHEALTHY)
             .count(),
         "Tasks that fail their health checks.");
+    page.gauge(
+        "service_outdated_images",
+        OutdatedImage.in(service, counted).size(),
+        "Containers that run a cached image, because their pull failed.");
     page.gauge(
         "service_pending_seconds",
         counted.stream()

@@ -10,6 +10,7 @@ import dev.ordinal.manager.diagnosis.Diagnosis.Cause;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.ServerChecks;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.ServiceDeployment;
 import dev.ordinal.manager.model.Task;
@@ -81,6 +82,7 @@ public final class ServiceDiagnosis {
             unplaced(),
             failing(),
             unwell(),
+            ServerWords.outdated(managed, live),
             blocked(),
             stuckDrain())
         .flatMap(Optional::stream)
@@ -249,8 +251,10 @@ public final class ServiceDiagnosis {
   private Optional<Diagnosis> unwell() {
     return tasks.stream()
         .filter(task -> !task.progress().isStopped())
-        .filter(
-            task -> !task.isRunning() || task.progress().healthStatus() == HealthStatus.UNHEALTHY)
+        .filter(task ->
+            !task.isRunning()
+                || task.progress().healthStatus() == HealthStatus.UNHEALTHY
+                || ServerChecks.failure(task).isPresent())
         .map(task -> TaskDiagnosis.of(task, cluster))
         .filter(each -> each.cause().isProblem() && each.cause() != Cause.LOST_AGENT)
         .findFirst();

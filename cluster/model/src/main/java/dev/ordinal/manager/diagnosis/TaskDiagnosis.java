@@ -46,7 +46,9 @@ public final class TaskDiagnosis {
 
   public static Diagnosis of(Task task, ClusterEvidence cluster) {
     TaskDiagnosis diagnosis = new TaskDiagnosis(task, cluster);
-    return task.progress().isStopped() ? diagnosis.stopped() : diagnosis.live();
+    return task.progress().isStopped()
+        ? diagnosis.stopped()
+        : ServerWords.withImages(diagnosis.live(), task);
   }
 
   /** Returns the first problem of these tasks. One that has not stopped matters most. */
@@ -84,7 +86,10 @@ public final class TaskDiagnosis {
       return unhealthy("%s runs on %s, but is unhealthy.".formatted(name, instance));
     }
     String runs = "%s has been running on %s for %s.".formatted(name, instance, ran());
-    return withOutput(Diagnosis.of(Cause.OK, runs, "Nothing is wrong."), culprit());
+    return withOutput(
+        ServerWords.starting(task, runs, cluster.now())
+            .orElse(Diagnosis.of(Cause.OK, runs, "Nothing is wrong.")),
+        culprit());
   }
 
   private String hostname() {
@@ -172,10 +177,11 @@ public final class TaskDiagnosis {
             .filter(each -> each.health() == HealthStatus.UNHEALTHY)
             .findFirst();
     String check =
-        failing
-            .map(container ->
-                "Container %s fails its health check%s."
-                    .formatted(container.name(), checkCommand(container)))
+        ServerWords.failure(task)
+            .or(() ->
+                failing.map(container ->
+                    "Container %s fails its health check%s."
+                        .formatted(container.name(), checkCommand(container))))
             .orElse("Check that its port accepts connections and its health check passes.");
     return withOutput(
         Diagnosis.of(Cause.UNHEALTHY, introduction, check), failing.or(this::culprit));
@@ -198,7 +204,7 @@ public final class TaskDiagnosis {
           Cause.NO_IMAGE,
           "%s cannot get its image %s: %s"
               .formatted(who, container.spec().image(), sentence(reason)),
-          "Check the image's name and tag, and that the instance can reach its registry.");
+          "Check the image's name and tag, the login, and that the instance reaches its registry.");
     } else if (reason.startsWith("OutOfMemoryError")) {
       String limit = container.spec().memory() == null ? task.memory() : container.spec().memory();
       return Diagnosis.of(

@@ -42,6 +42,9 @@ public final class Capabilities {
   /** The {@link DockerLabels} that give a container names, and its ports addresses. */
   public static final String NETWORK_LABELS = NEW + "ordinal.network-labels";
 
+  /** The agent reaches the ports of its containers, and makes each {@link ServerCheck}. */
+  @Internal public static final String SERVER_CHECKS = NEW + "ordinal.server-checks";
+
   /** The agent stops tasks when it has been cut off for their {@link TaskLimits}. */
   @Internal public static final String FENCING = NEW + "ordinal.fencing";
 

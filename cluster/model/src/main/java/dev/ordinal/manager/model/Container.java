@@ -116,7 +116,7 @@ public record Container(
   /** Its reason, unless that is only a warning. */
   @Internal
   public @Nullable String failure() {
-    return reason == null || reason.startsWith(CACHED_IMAGE) ? null : reason;
+    return ContainerWarnings.in(reason).isEmpty() ? reason : null;
   }
 
   public HealthStatus health() {
@@ -132,7 +132,7 @@ public record Container(
         name,
         later ? report.status() : lastStatus,
         report.exitCode() != null ? report.exitCode() : exitCode,
-        report.reason() != null ? report.reason() : reason,
+        ContainerWarnings.after(reason, report),
         report.networkBindings().isEmpty() ? networkBindings : report.networkBindings(),
         spec,
         runtime.after(report.runtime()));

@@ -19,6 +19,9 @@ public record DockerLabels(Map<String, String> labels) {
   /** The addresses at which ports are published, such as {@code 5432/tcp=127.0.0.1,53/udp=::1}. */
   public static final String HOST_ADDRESSES = "ordinal.host-addresses";
 
+  /** A {@link ServerCheck}, or {@code none}. */
+  public static final String HEALTH_CHECK = "ordinal.health-check";
+
   private static final Pattern NAME = Pattern.compile("\\w[\\w.-]{0,252}");
   private static final Pattern BINDING = Pattern.compile("(\\d{1,5}/(?:tcp|udp))=([\\w.:]+)");
 

@@ -24,12 +24,13 @@ public record ReportReading(TaskDefinition definition) {
   @Internal public static final String SHUT_DOWN = Task.CUT_OFF + " by a shutdown";
 
   /** Returns the progress of a task after {@code report}. */
-  public Task.Progress after(Task.Progress before, TaskReport report, Moment now) {
+  public Task.Progress after(Task task, TaskReport report, Moment now) {
+    Task.Progress before = task.progress();
     if (before.isStopped()) {
       return before;
     }
     Task.Progress after = before.after(withMarks(report), now);
-    after = after.with(health(after));
+    after = after.with(health(task, after));
     return after.isStopped() && (!before.isToStop() || precedesStop(report))
         ? explained(before, after, report)
         : after;
@@ -63,9 +64,17 @@ public record ReportReading(TaskDefinition definition) {
     return new TaskReport(report.status(), reason, marked, report.times());
   }
 
-  private HealthStatus health(Task.Progress progress) {
+  /** A check from outside counts even if its container is not essential, as it gets requests. */
+  private HealthStatus health(Task task, Task.Progress progress) {
+    Predicate<ContainerDefinition> isProbed = each -> !ServerChecks.of(task, each.name()).isEmpty();
+    Predicate<Container> hasEnded = each -> each.lastStatus() == TaskStatus.STOPPED;
+    if (!progress.isToStop()
+        && containers(progress, isProbed).anyMatch(hasEnded)
+        && containers(progress, ContainerDefinition::isEssential).noneMatch(hasEnded)) {
+      return HealthStatus.UNHEALTHY;
+    }
     Set<HealthStatus> results =
-        containers(progress, each -> each.isEssential() && each.healthCheck() != null)
+        containers(progress, isProbed.or(each -> each.isEssential() && each.healthCheck() != null))
             .map(Container::health)
             .collect(Collectors.toSet());
     if (results.contains(HealthStatus.UNHEALTHY)) {

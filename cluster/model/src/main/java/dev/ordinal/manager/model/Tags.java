@@ -1,5 +1,6 @@
 package dev.ordinal.manager.model;
 
+import dev.ordinal.common.Internal;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +16,9 @@ public final class Tags {
   /** With this tag, a request starts all of its tasks or none. */
   public static final Tag TOGETHER = new Tag("ordinal:together", "true");
 
+  /** The key of a service's drain time. */
+  @Internal public static final String DRAIN = "ordinal:drain";
+
   private static final int COUNT_MAX = 50;
   private static final int KEY_LENGTH_MAX = 128;
   private static final int VALUE_LENGTH_MAX = 256;
@@ -26,11 +30,12 @@ public final class Tags {
    */
   private static final Pattern LIKE_OWN =
       Pattern.compile(
-          "(?i)ordinal:(pre[cs]e+d[ae]n[cs]e|shares?|time[-_]?(limit|out)|lost[-_]?after)");
+          "(?i)ordinal:(pre[cs]e+d[ae]n[cs]e|shares?|time[-_]?(limit|out)|lost[-_]?after"
+              + "|drain(ing)?([-_]?time(out)?)?)");
 
   private static final List<String> OWN_KEYS =
       Stream.concat(
-              Stream.of(Entitlement.PRECEDENCE_TAG, Entitlement.SHARE_TAG),
+              Stream.of(Entitlement.PRECEDENCE_TAG, Entitlement.SHARE_TAG, DRAIN),
               Stream.of(WorkOption.values())
                   .filter(option -> option.scope() == WorkOption.Scope.TASK)
                   .map(WorkOption::tag))

@@ -7,6 +7,7 @@ import static dev.ordinal.manager.placement.DefinitionRules.requireWithin;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.DockerLabels;
 import dev.ordinal.manager.model.LinuxParameters;
+import dev.ordinal.manager.model.ServerChecks;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -54,6 +55,7 @@ final class ContainerRules {
   private void checkLabels() {
     DockerLabels labels = DockerLabels.of(container);
     List<String> _ = labels.aliases();
+    ServerChecks.validate(container);
     for (String port : labels.hostAddresses().keySet()) {
       require(
           container.portMappings().stream().anyMatch(mapping -> maps(mapping, port)),

@@ -5,6 +5,7 @@ import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.DockerLabels;
 import dev.ordinal.manager.model.LinuxParameters;
+import dev.ordinal.manager.model.ServerChecks;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.network.Provided;
@@ -134,6 +135,9 @@ public final class NoEffect {
     if (!instance.has(Capabilities.HEALTH_CHECK)) {
       add("healthCheck", container.healthCheck());
     }
+    if (!instance.has(Capabilities.SERVER_CHECKS)) {
+      add("dockerLabels." + DockerLabels.HEALTH_CHECK, ServerChecks.isAskedBy(container));
+    }
     if (!instance.has(Capabilities.ORDERING)) {
       add("dependsOn", container.dependsOn());
       add("startTimeout", container.startTimeout());
@@ -172,7 +176,10 @@ public final class NoEffect {
     add("disableNetworking", container.disableNetworking());
     add("dnsSearchDomains", container.dnsSearchDomains());
     add("dnsServers", container.dnsServers());
-    add("dockerLabels", container.dockerLabels() != null && !container.dockerLabels().isEmpty());
+    add(
+        "dockerLabels",
+        !DockerLabels.of(container).labels().keySet().stream()
+            .allMatch(DockerLabels.HEALTH_CHECK::equals));
     add("dockerSecurityOptions", container.dockerSecurityOptions());
     add("extraHosts", container.extraHosts());
     add("hostname", container.hostname());

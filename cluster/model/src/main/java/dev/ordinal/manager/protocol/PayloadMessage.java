@@ -2,6 +2,7 @@ package dev.ordinal.manager.protocol;
 
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ContainerDefinition.RestartPolicy;
+import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.Kept;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskStatus;
@@ -28,7 +29,7 @@ public record PayloadMessage(
   public static final String TYPE = "PayloadMessage";
 
   /**
-   * One task. Only its two statuses ever change.
+   * One task. Its two statuses and the results of its checks change.
    *
    * @param cpu cores for all containers together; null: no limit
    * @param memory MiB for all containers together; null: no limit
@@ -61,6 +62,11 @@ public record PayloadMessage(
       return Optional.ofNullable(ordinalLaunch).map(OfLaunch::provisions).orElse(Provisions.NONE);
     }
 
+    /** Those of its containers that are checked from outside. */
+    public List<OfChecks> checks() {
+      return Optional.ofNullable(ordinalLaunch).map(OfLaunch::checks).orElse(List.of());
+    }
+
     /** The IDs of the GPUs that the container of this name may use. */
     public List<String> gpuIds(String container) {
       return associations.stream()
@@ -80,6 +86,8 @@ public record PayloadMessage(
    * @param lostAfterSeconds see {@code TaskLimits}; null: the task runs on while its agent is cut
    *     off
    * @param daemon true: a shutdown stops it after the other tasks; null otherwise
+   * @param checks null: no container is checked from outside
+   * @param needsFreshImages true: a cached image does not make up for a failed pull; null otherwise
    */
   public record OfLaunch(
       String cluster,
@@ -89,7 +97,17 @@ public record PayloadMessage(
       boolean enableExecuteCommand,
       @Nullable Long lostAfterSeconds,
       @Nullable Provisions provisions,
-      @Nullable Boolean daemon) {}
+      @Nullable Boolean daemon,
+      @Nullable List<OfChecks> checks,
+      @Nullable Boolean needsFreshImages) {}
+
+  /**
+   * The checks from outside of one container, with what an earlier agent has reported of them.
+   *
+   * @param checks the texts of {@code ServerCheck}s
+   */
+  public record OfChecks(
+      String container, List<String> checks, HealthStatus health, @Nullable String notes) {}
 
   /** A device, by its ID, and the containers that use it. */
   public record Association(String name, String type, List<String> containers) {

@@ -3,6 +3,7 @@ package dev.ordinal.services.plan;
 import dev.ordinal.manager.attempt.AttemptEnd;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.ServerChecks;
 import dev.ordinal.manager.model.Task;
 import java.time.Duration;
 import java.util.Optional;
@@ -25,7 +26,7 @@ public record Health(
   /** The stop reason of an unhealthy task, in the wording of ECS. */
   public static final String FAILED_CONTAINER_CHECKS = "Task failed container health checks";
 
-  /** The stop reason of a task that never accepted connections, likewise. */
+  /** The stop reason of a task that fails a check from outside, likewise. */
   static final String FAILED_BALANCER_CHECKS = "Task failed ELB health checks";
 
   /** A task that runs for this long has started well. */
@@ -52,10 +53,14 @@ public record Health(
     };
   }
 
-  /** Whether the task is running and healthy, so that an older one may stop for it. */
+  /**
+   * Whether the task is running and healthy, so that an older one may stop for it. A default check
+   * knows too little about a program to shorten the wait.
+   */
   public boolean isHealthy(Task task) {
     return isReady(task)
-        && (task.progress().healthStatus() == HealthStatus.HEALTHY
+        && ((task.progress().healthStatus() == HealthStatus.HEALTHY
+                && !ServerChecks.hasDefault(task))
             || ranMillis(task) >= healthyAfter.toMillis());
   }
 

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toCollection;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.ServerChecks;
 import dev.ordinal.manager.model.ServiceRevision;
 import dev.ordinal.manager.model.Target;
 import dev.ordinal.manager.model.Task;
@@ -191,7 +192,10 @@ public final class Traffic {
 
   private void stop(Task task, Situation situation) {
     if (situation.health().isUnhealthy(task, service.settings().grace())) {
-      stops.add(new Stop(task, Health.FAILED_CONTAINER_CHECKS));
+      boolean isOfServer = ServerChecks.failure(task).isPresent();
+      stops.add(
+          new Stop(
+              task, isOfServer ? Health.FAILED_BALANCER_CHECKS : Health.FAILED_CONTAINER_CHECKS));
     } else if (!isKept(task, situation)) {
       String reason = "%s (deployment %s)".formatted(Task.STOPPED_BY_SCHEDULER, task.startedBy());
       stops.add(

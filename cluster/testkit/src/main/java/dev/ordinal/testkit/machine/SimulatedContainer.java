@@ -33,6 +33,7 @@ public final class SimulatedContainer implements RunningContainer {
   private final PayloadMessage.OfContainer definition;
   private final ContainerStart start;
   private final Script script;
+  private final SimulatedServer server;
   private final List<Timer> timers = new ArrayList<>();
   private Optional<HealthStatus> health;
   private @Nullable ContainerExit exit;
@@ -55,6 +56,7 @@ public final class SimulatedContainer implements RunningContainer {
     this.definition = definition;
     this.start = start;
     this.script = script;
+    this.server = new SimulatedServer(engine.host());
     this.health = SimulatedStarts.health(task, definition);
   }
 
@@ -71,6 +73,7 @@ public final class SimulatedContainer implements RunningContainer {
 
   private void failChecks() {
     health = health.map(_ -> HealthStatus.UNHEALTHY);
+    server.enter(SimulatedServer.State.FAILS_REQUESTS);
     wake();
   }
 
@@ -157,6 +160,11 @@ public final class SimulatedContainer implements RunningContainer {
   @Override
   public ContainerStart start() {
     return start;
+  }
+
+  @Override
+  public SimulatedServer probe() {
+    return server;
   }
 
   @Override

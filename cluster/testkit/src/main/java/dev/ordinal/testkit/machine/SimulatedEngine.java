@@ -6,6 +6,7 @@ import dev.ordinal.agent.Identity;
 import dev.ordinal.agent.life.ContainerStart;
 import dev.ordinal.agent.output.SimulatedOutput;
 import dev.ordinal.agent.output.TaskOutput;
+import dev.ordinal.agent.runtime.CachedImages;
 import dev.ordinal.agent.runtime.ContainerRuntime;
 import dev.ordinal.agent.runtime.RunningContainer;
 import dev.ordinal.agent.runtime.SimulatedStarts;
@@ -85,7 +86,9 @@ public final class SimulatedEngine implements ContainerRuntime {
     HANGS_IN_STARTS,
     IGNORES_SIGNALS,
     IS_DOWN,
-    LACKS_SPACE
+    LACKS_SPACE,
+    /** Pulls are refused, and all images are cached. */
+    LACKS_LOGIN
   }
 
   /** Gives it a defect, and returns what takes that back. */
@@ -201,6 +204,7 @@ public final class SimulatedEngine implements ContainerRuntime {
   public List<Attribute> capabilities() {
     List<Attribute> all = new ArrayList<>(Capabilities.ofDocker());
     all.add(Attribute.of(Capabilities.OS_TYPE, "linux"));
+    all.add(Attribute.of(Capabilities.SERVER_CHECKS, null));
     all.add(Capabilities.architecture("amd64"));
     return all;
   }
@@ -275,7 +279,9 @@ public final class SimulatedEngine implements ContainerRuntime {
         throw new StartFailed(
             "CannotPullContainerError: connection refused", MachineFault.REGISTRY);
       }
-      return Optional.empty();
+      return has(Defect.LACKS_LOGIN)
+          ? Optional.of(CachedImages.of(task).fallBack("unauthorized", null))
+          : Optional.empty();
     }
 
     @Override

@@ -108,7 +108,7 @@ class LateStopIT {
                     List.of())));
     Task.Progress end =
         new ReportReading(cluster.catalog().definition(task.taskDefinitionArn()).orElseThrow())
-            .after(task.progress().toStop(PREEMPTED), report, task.createdAt());
+            .after(task.with(task.progress().toStop(PREEMPTED)), report, task.createdAt());
     assertThat(AttemptEnd.of(task.with(end)).cause()).isEqualTo(EndCause.PREEMPTION);
   }
 }

@@ -38,6 +38,7 @@ class ClusterMetricsIT {
             "ordinal_service_desired_tasks" + WEB + "3\n",
             "ordinal_service_running_tasks" + WEB + "2\n",
             "ordinal_service_unhealthy_tasks" + WEB + "0\n",
+            "ordinal_service_outdated_images" + WEB + "0\n",
             "ordinal_service_deployment_seconds" + WEB + "45\n")
         .doesNotContain("ordinal_instance_");
 

@@ -37,6 +37,7 @@ record ServiceWork(SimulatedCluster cluster, RandomGenerator random, List<String
         """
         {"family": "proxy", "containerDefinitions": [
           {"name": "proxy", "image": "any", "cpu": 50, "memory": 50,
+           "dockerLabels": {"ordinal.health-check": "http://:80/healthz"},
            "portMappings": [{"containerPort": 80, "hostPort": 80}]}]}
         """);
     cluster.define(APART, 50, 50);

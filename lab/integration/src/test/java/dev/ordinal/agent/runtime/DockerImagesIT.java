@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordinal.agent.testing.SamplePayloads;
 import dev.ordinal.agent.testing.TestEngine;
 import dev.ordinal.agent.testing.TestRegistry;
+import dev.ordinal.manager.model.ContainerWarnings;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,9 +32,20 @@ class DockerImagesIT {
   }
 
   private static PayloadMessage.OfContainer container(String image) {
+    return container(image, "pw");
+  }
+
+  private static PayloadMessage.OfContainer container(String image, String password) {
     String fields =
-        "{'image': '%s', 'registryAuthentication': {'username': 'me', 'password': 'pw'}}"
-            .formatted(image);
+        "{'image': '%s', 'registryAuthentication': {'username': 'me', 'password': '%s'}}"
+            .formatted(image, password);
+    return SamplePayloads.task("id", "{}", SamplePayloads.container(fields))
+        .containers()
+        .getFirst();
+  }
+
+  private static PayloadMessage.OfContainer anonymous(String image) {
+    String fields = "{'image': '%s'}".formatted(image);
     return SamplePayloads.task("id", "{}", SamplePayloads.container(fields))
         .containers()
         .getFirst();
@@ -51,6 +64,38 @@ class DockerImagesIT {
       } finally {
         docker("rmi", image);
       }
+    }
+  }
+
+  @Test
+  void aRefusedLoginPassesOffNoOldImageAsTheNewOne() throws Exception {
+    try (TestRegistry registry = new TestRegistry()) {
+      DockerImages images = images("images", DockerImages.SILENCE_MAX);
+      String digest = registry.push(1);
+      String id = pull(images, "task", registry.image());
+      registry.push(2);
+      PayloadMessage.OfContainer refused = container(registry.image(), "old");
+      Optional<String> none = Optional.empty();
+
+      assertThatThrownBy(() -> images.provide("task", refused, none, CachedImages.REFUSED))
+          .hasMessageStartingWith("CannotPullContainerError: ");
+      assertThat(
+              images
+                  .provide("task", anonymous(registry.image()), none, CachedImages.ALLOWED)
+                  .orElseThrow())
+          .startsWith(ContainerWarnings.OUTDATED);
+      assertThat(
+              images.provide("task", refused, Optional.of(digest), CachedImages.REFUSED).orElse(""))
+          .as("a digest names one image")
+          .doesNotStartWith(ContainerWarnings.OUTDATED);
+
+      String built = registry.image() + "-built";
+      docker("tag", TestEngine.IMAGE, built);
+      assertThat(images.provide("task", anonymous(built), none, CachedImages.REFUSED).orElseThrow())
+          .as("no registry has it")
+          .doesNotStartWith(ContainerWarnings.OUTDATED);
+      docker("rmi", built);
+      docker("rmi", "--force", id);
     }
   }
 

@@ -488,7 +488,7 @@ class DefinitionPlacementIT {
                         definition,
                         each -> ContainerValues.plain(each, none),
                         Provisions.NONE,
-                        false)))
+                        new Payloads.Role(false, false))))
             .path("message");
     assertThat(sent.path("cpu").asDouble()).isEqualTo(0.5);
     assertThat(sent.path("memory").asInt()).isEqualTo(256);

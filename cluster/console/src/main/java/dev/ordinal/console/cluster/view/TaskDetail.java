@@ -7,6 +7,7 @@ import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.HealthStatus;
+import dev.ordinal.manager.model.ServerChecks;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.placement.Needs;
@@ -33,6 +34,7 @@ public record TaskDetail(
       @Nullable String image,
       TaskStatus state,
       HealthStatus health,
+      List<String> checks,
       @Nullable Integer exitCode,
       @Nullable String reason,
       List<String> ports) {}
@@ -52,7 +54,7 @@ public record TaskDetail(
                 task.cpu(),
                 task.memory(),
                 gpus(catalog, task),
-                task.progress().containers().stream().map(TaskDetail::line).toList()));
+                task.progress().containers().stream().map(each -> line(task, each)).toList()));
   }
 
   /** Such as {@code 0.25 of GPU-1}; null if the task has none. */
@@ -70,12 +72,13 @@ public record TaskDetail(
     return share + String.join(", ", task.gpuIds());
   }
 
-  private static ContainerLine line(Container container) {
+  private static ContainerLine line(Task task, Container container) {
     return new ContainerLine(
         container.name(),
         container.spec().image(),
         container.lastStatus(),
         container.health(),
+        ServerChecks.of(task, container.name()),
         container.exitCode(),
         container.reason(),
         container.networkBindings().stream()

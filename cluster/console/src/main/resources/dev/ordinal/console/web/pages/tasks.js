@@ -19,6 +19,7 @@ const CONTAINERS = [
   ['State', (container) => span({ class: 'badges' }, badge(container.state), health(container.health))],
   ['Image', (container) => span({ class: 'mono' }, container.image ?? NONE), 'wide text'],
   ['Ports', (container) => container.ports.join(', ') || NONE, 'wide text'],
+  ['Checks', (container) => span({ class: 'mono' }, container.checks.join(', ') || NONE), 'wide text'],
   ['Reason', (container) => container.reason ?? NONE, 'wide text'],
   ['Exit code', (container) => container.exitCode ?? NONE, 'number'],
 ];
