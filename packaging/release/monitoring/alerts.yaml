@@ -201,7 +201,7 @@ groups:
         for: 6m
         labels: {severity: warning}
         annotations:
-          summary: "Tasks fail to start on instance {{ $labels.container_instance }} of {{ $labels.cluster }}, or on one of its GPUs."
+          summary: "Instance {{ $labels.container_instance }} of {{ $labels.cluster }}, or one of its GPUs, is in quarantine."
           manual: ../containers/diagnosis.md#quarantine
       - alert: OrdinalSchedulerAbsent
         expr: max by (cluster, scheduler) (ordinal_queue_jobs_without_scheduler) > 0

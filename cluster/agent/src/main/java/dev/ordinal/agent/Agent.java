@@ -1,5 +1,6 @@
 package dev.ordinal.agent;
 
+import dev.ordinal.agent.gpu.GpuChecks;
 import dev.ordinal.agent.life.ShutdownTimes;
 import dev.ordinal.agent.link.ManagerSocket;
 import dev.ordinal.agent.metadata.MetadataEndpoint;
@@ -118,7 +119,9 @@ public final class Agent implements AutoCloseable {
     this.reports =
         new ReportSender(host, machine.cluster(), insistent::call, this::spawn, usage::totals);
     this.leftovers = new Leftovers(runtime, this::knows);
-    this.status = new StatusReports(host, runtime, tasks, leftovers);
+    StartTrials trials = new StartTrials(host, runtime, threads);
+    Optional<MachineGpus> gpus = MachineGpus.of(host, machine);
+    this.status = new StatusReports(host, runtime, tasks, leftovers, new GpuFindings(gpus, trials));
     this.unsent = new UnsentEnds(identity, tasks);
     this.orderlyStop = new OrderlyStop(host, runtime, tasks, status, leftovers, times);
     services.put(LogQuery.KIND, new OutputService(runtime.output()));
@@ -128,13 +131,7 @@ public final class Agent implements AutoCloseable {
         new MetadataEndpoint(
             identity.sibling("metadata"), new ResourceTags(manager, identity::read));
     this.fencing = new Fencing(host, identity, this::spawn, this::fence);
-    this.site =
-        new TaskRun.Site(
-            host,
-            metadata,
-            new StartTrials(host, runtime, threads),
-            fencing::verdict,
-            new GpuLoad());
+    this.site = new TaskRun.Site(host, metadata, trials, fencing::verdict, gpus);
   }
 
   /**
@@ -144,9 +141,15 @@ public final class Agent implements AutoCloseable {
    * @param memory MiB
    * @param attributes are added to the runtime's capabilities, and replace those of the same name
    * @param gpus their IDs
+   * @param gpuChecks empty: the GPUs are taken on trust
    */
   public record Machine(
-      String cluster, int cpu, int memory, List<Attribute> attributes, List<String> gpus) {
+      String cluster,
+      int cpu,
+      int memory,
+      List<Attribute> attributes,
+      List<String> gpus,
+      Optional<GpuChecks> gpuChecks) {
     public Machine {
       attributes = List.copyOf(attributes);
       gpus = List.copyOf(gpus);
@@ -154,7 +157,7 @@ public final class Agent implements AutoCloseable {
 
     /** Without GPUs. */
     public Machine(String cluster, int cpu, int memory, List<Attribute> attributes) {
-      this(cluster, cpu, memory, attributes, List.of());
+      this(cluster, cpu, memory, attributes, List.of(), Optional.empty());
     }
   }
 
@@ -165,11 +168,13 @@ public final class Agent implements AutoCloseable {
     runtime.directory().ifPresent(directory -> directory.start(identity::read));
     runtime.hostCheck().ifPresent(check -> spawn(() -> check.run(metadata::portAt)));
     spawn(reports::run);
-    if (runtime.hasGpus()) {
-      spawn(() -> site.gpus().run(host));
-    }
+    site.gpus().ifPresent(gpus -> gpus.start(this::spawn));
     spawn(() -> ended.expire(this::forget));
     spawn(this::live);
+  }
+
+  Machine machine() {
+    return machine;
   }
 
   private void forget(String arn) {

@@ -120,7 +120,12 @@ public final class AgentMain extends TlsOptions implements Callable<Integer> {
     if (!agent.awaitReady(READY_PATIENCE)) {
       System.err.printf("not connected to %s yet; the agent keeps trying%n", managers);
     }
-    System.out.printf("serves the cluster %s: %s%n", cluster, machine.size());
+    System.out.printf("serves the cluster %s: %s%n", cluster, size(agent.machine()));
     return agent.refusal().join();
+  }
+
+  private static String size(Agent.Machine offered) {
+    return "%d CPU units, %d MiB%s"
+        .formatted(offered.cpu(), offered.memory(), GpuDiscovery.size(offered));
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordinal.agent;
 
+import dev.ordinal.agent.gpu.GpuOffer;
 import dev.ordinal.agent.life.ShutdownTimes;
 import dev.ordinal.agent.network.DirectoryFile;
 import dev.ordinal.agent.output.OutputLimits;
@@ -23,7 +24,6 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -184,12 +184,9 @@ public final class AgentOptions {
   /** Throws {@link IllegalArgumentException} unless this machine has the GPUs of a new instance. */
   public void checkGpus() throws InterruptedException {
     if (!gpus.isEmpty()) {
-      GpuOffer _ = GpuOffer.of(gpus, GpuInventory.detect(), List.of());
+      GpuOffer _ =
+          GpuOffer.of(gpus, GpuDiscovery.of(gpus, List.of(), new NvidiaSmi()).found(), List.of());
     }
-  }
-
-  String size() {
-    return "%d CPU units, %d MiB".formatted(cpu, memory);
   }
 
   /**
@@ -307,33 +304,11 @@ public final class AgentOptions {
     if (gpuModel != null) {
       all.put(Gpu.MODEL, gpuModel);
     }
-    List<String> offered = gpus.isEmpty() ? List.of() : offerGpus(identity(folder), all);
-    return new Agent.Machine(
-        cluster,
-        cpu,
-        memory,
-        all.entrySet().stream().map(each -> Attribute.of(each.getKey(), each.getValue())).toList(),
-        offered);
-  }
-
-  /** Returns their IDs, and adds their model to the attributes. */
-  private List<String> offerGpus(Identity identity, Map<String, String> all)
-      throws InterruptedException {
-    GpuInventory found = GpuInventory.detect();
-    boolean isAll = gpus.contains(GpuOffer.ALL);
-    // An agent of 0.4.0 or older has kept no list.
-    List<String> before =
-        identity.readGpus().orElse(identity.read().isPresent() && !isAll ? gpus : List.of());
-    GpuOffer offer = GpuOffer.of(gpus, found, before);
-    identity.writeGpus(isAll ? offer.ids() : gpus);
-    found.model(offer.ids()).ifPresent(model -> all.putIfAbsent(Gpu.MODEL, model));
-    List<String> warnings = new ArrayList<>(offer.warning().stream().toList());
-    if (!all.containsKey(Gpu.MODEL)) {
-      warnings.add("nvidia-smi names no single model for the GPUs; set --gpu-model");
-    }
-    if (!warnings.isEmpty()) {
-      System.err.println(String.join("; ", warnings));
-    }
-    return offer.ids();
+    List<Attribute> named =
+        all.entrySet().stream().map(each -> Attribute.of(each.getKey(), each.getValue())).toList();
+    Agent.Machine bare = new Agent.Machine(cluster, cpu, memory, named);
+    return gpus.isEmpty()
+        ? bare
+        : GpuDiscovery.equip(bare, gpus, identity(folder), new NvidiaSmi());
   }
 }

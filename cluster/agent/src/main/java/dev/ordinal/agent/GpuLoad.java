@@ -1,76 +1,83 @@
 package dev.ordinal.agent;
 
-import com.google.common.collect.ConcurrentHashMultiset;
-import com.google.common.collect.Maps;
-import com.google.common.collect.Multiset;
+import dev.ordinal.agent.gpu.GpuActivity;
+import dev.ordinal.agent.gpu.GpuDriver;
 import dev.ordinal.common.Host;
 import dev.ordinal.manager.channel.TaskUsage;
-import java.util.HashMap;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
-/** Knows how busy the GPUs of this machine are. One query serves all tasks. Thread-safe. */
+/** Samples what each task uses of its GPUs. One sample serves all tasks. Thread-safe. */
 final class GpuLoad {
-  private static final String FIELDS = "index,uuid,utilization.gpu,memory.used";
+  /** Samples are so close after the start of a task, so that a short one gets figures too. */
+  private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
 
-  /**
-   * Words replace a number that a GPU does not report, as the memory that it shares with the CPU.
-   */
-  private static final Pattern LINE =
-      Pattern.compile("(?m)^\\s*\\d+,\\s*(\\S+),\\s*(\\d{1,3}) %,\\s*(?:(\\d{1,9}) MiB)?");
+  private final Host host;
+  private final GpuDriver driver;
+  private final GpuHealth health;
+  private final List<TaskGpus> tasks = new ArrayList<>();
+  private long joinedNanos;
+  private CompletableFuture<Boolean> joined = new CompletableFuture<>();
 
-  private static final long MILLI_A_PERCENT = 10;
-
-  /** Holds the IDs of the GPUs of all tasks, once for each task. */
-  private final Multiset<String> taken = ConcurrentHashMultiset.create();
-
-  private volatile Map<String, TaskUsage.OfGpus> byId = Map.of();
-
-  void take(List<String> ids) {
-    taken.addAll(ids);
+  GpuLoad(Host host, GpuDriver driver, GpuHealth health) {
+    this.host = host;
+    this.driver = driver;
+    this.health = health;
   }
 
-  synchronized void release(List<String> ids) {
-    ids.forEach(taken::remove);
-    byId = Map.copyOf(Maps.filterKeys(byId, id -> !ids.contains(id)));
+  synchronized void add(TaskGpus task) {
+    tasks.add(task);
+    joinedNanos = host.nanoTime();
+    joined.complete(true);
   }
 
-  /** Asks the driver regularly while a task has a GPU, until it is interrupted. */
-  void run(Host host) throws InterruptedException {
+  synchronized void remove(TaskGpus task) {
+    tasks.remove(task);
+  }
+
+  /** Samples while a task has a GPU, until it is interrupted. */
+  void run() throws InterruptedException {
     while (true) {
-      host.sleep(TaskUsage.Samples.PAUSE);
-      note(taken.isEmpty() ? "" : GpuInventory.query(FIELDS));
+      awaitTurn();
+      List<TaskGpus> present;
+      synchronized (this) {
+        present = List.copyOf(tasks);
+      }
+      if (!present.isEmpty() && health.check(TaskUsage.Samples.AGE_MAX)) {
+        sample(present);
+      }
     }
   }
 
-  synchronized void note(String answer) {
-    Map<String, TaskUsage.OfGpus> byUuid = new HashMap<>();
-    LINE.matcher(answer)
-        .results()
-        .forEach(line ->
-            byUuid.put(
-                line.group(1),
-                new TaskUsage.OfGpus(
-                    Long.parseLong(line.group(2)) * MILLI_A_PERCENT,
-                    line.group(3) == null ? 0 : Long.parseLong(line.group(3)))));
-    GpuInventory inventory = GpuInventory.parse(answer);
-    Map<String, TaskUsage.OfGpus> found = new HashMap<>();
-    for (String id : taken.elementSet()) {
-      inventory
-          .find(id)
-          .map(device -> byUuid.get(device.uuid()))
-          .ifPresent(use -> found.put(id, use));
+  private void awaitTurn() throws InterruptedException {
+    CompletableFuture<Boolean> next = new CompletableFuture<>();
+    long pause;
+    synchronized (this) {
+      joined = next;
+      pause = tasks.isEmpty() ? Long.MAX_VALUE : (host.nanoTime() - joinedNanos) / 2;
     }
-    byId = found;
+    long least = PAUSE_MIN.toNanos();
+    long more = Math.clamp(pause, least, TaskUsage.Samples.PAUSE.toNanos()) - least;
+    boolean _ = more > 0 && host.await(next, Duration.ofNanos(more));
+    host.sleep(PAUSE_MIN);
   }
 
-  /** Adds up these GPUs. The driver reports whole devices, so that of a shared one is unknown. */
-  Optional<TaskUsage.OfGpus> of(List<String> ids) {
-    Map<String, TaskUsage.OfGpus> known = byId;
-    return ids.stream().allMatch(id -> known.containsKey(id) && taken.count(id) == 1)
-        ? ids.stream().map(known::get).reduce(TaskUsage.OfGpus::plus)
-        : Optional.empty();
+  private void sample(List<TaskGpus> present) throws InterruptedException {
+    List<GpuActivity.Memory> processes = driver.processes();
+    Set<Long> all = processes.stream().map(GpuActivity.Memory::process).collect(Collectors.toSet());
+    List<GpuActivity.User> users = present.stream().map(each -> each.user(all, present)).toList();
+    Set<Long> strangers =
+        all.stream().filter(id -> ProcessHandle.of(id).isEmpty()).collect(Collectors.toSet());
+    GpuActivity activity = new GpuActivity(health.latest(), processes, strangers, List.of());
+    if (users.stream().anyMatch(activity::needsLoads)) {
+      activity = activity.with(driver.loads());
+    }
+    for (int index = 0; index < users.size(); index++) {
+      activity.of(users.get(index)).ifPresent(present.get(index)::note);
+    }
   }
 }

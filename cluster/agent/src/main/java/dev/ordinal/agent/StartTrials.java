@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
@@ -33,12 +34,17 @@ final class StartTrials {
   /** The driver can need many seconds to wake a GPU. */
   private static final Duration TRIAL_MAX = Duration.ofMinutes(1);
 
+  private static final Duration RETRIAL_PAUSE = Duration.ofSeconds(30);
+
   private final Host host;
   private final ContainerRuntime runtime;
   private final Executor threads;
 
   /** By the GPU that it tries. */
   private final Map<Optional<String>, Trial> latest = new HashMap<>();
+
+  /** Why the latest trial of a GPU has failed, by its ID. */
+  private final Map<String, String> failingGpus = new ConcurrentHashMap<>();
 
   private long begun;
 
@@ -123,10 +129,31 @@ final class StartTrials {
               .addKeyValue("gpu", gpu.orElse("none"))
               .addKeyValue("cause", cause)
               .log("this instance fails to start a trivial container"));
+      boolean isNew =
+          gpu.isPresent()
+              && failure.isPresent()
+              && failingGpus.putIfAbsent(gpu.get(), "no container starts with it: " + failure.get())
+                  == null;
       trial.hasFailed().complete(failure.isPresent());
+      if (isNew) {
+        awaitRecovery(gpu.orElseThrow());
+      }
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** Repeats the trial, so that no task needs to find out whether the GPU works again. */
+  private void awaitRecovery(String gpu) throws InterruptedException {
+    do {
+      host.sleep(RETRIAL_PAUSE);
+    } while (failure(Optional.of(gpu)).isPresent());
+    failingGpus.remove(gpu);
+  }
+
+  /** The GPUs with which no container starts, each with the reason. */
+  Map<String, String> failingGpus() {
+    return Map.copyOf(failingGpus);
   }
 
   private Optional<String> failure(Optional<String> gpu) throws InterruptedException {

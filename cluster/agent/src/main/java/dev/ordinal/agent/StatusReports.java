@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,7 @@ final class StatusReports {
   private final ContainerRuntime runtime;
   private final Map<String, TaskRun> tasks;
   private final Leftovers leftovers;
+  private final GpuFindings gpus;
   private @Nullable String impairment;
   private boolean isShuttingDown;
 
@@ -37,7 +39,12 @@ final class StatusReports {
   private long sentNanos;
 
   StatusReports(
-      Host host, ContainerRuntime runtime, Map<String, TaskRun> tasks, Leftovers leftovers) {
+      Host host,
+      ContainerRuntime runtime,
+      Map<String, TaskRun> tasks,
+      Leftovers leftovers,
+      GpuFindings gpus) {
+    this.gpus = gpus;
     this.host = host;
     this.runtime = runtime;
     this.tasks = tasks;
@@ -70,6 +77,7 @@ final class StatusReports {
     hasPassedLast = failure.isEmpty();
     if (!Objects.equals(impairment().orElse(null), sent.impairment())
         || !defects().equals(sent.defects())
+        || !gpus.exclusions().equals(sent.gpuFaults())
         || !leftovers.list().equals(sent.leftovers())
         || host.nanoTime() - sentNanos >= REPEAT.toNanos()) {
       send();
@@ -88,7 +96,8 @@ final class StatusReports {
   }
 
   private List<String> defects() {
-    return runtime.hostCheck().flatMap(HostCheck::defects).orElse(List.of());
+    List<String> ofHost = runtime.hostCheck().flatMap(HostCheck::defects).orElse(List.of());
+    return Stream.concat(ofHost.stream(), gpus.doubt().stream()).toList();
   }
 
   /** Reports to a new connection, now and from now on. */
@@ -104,7 +113,9 @@ final class StatusReports {
             .map(Map.Entry::getKey)
             .sorted()
             .toList();
-    sent = new AgentStatus(impairment().orElse(null), running, leftovers.list(), defects());
+    sent =
+        new AgentStatus(
+            impairment().orElse(null), running, leftovers.list(), defects(), gpus.exclusions());
     sentNanos = host.nanoTime();
     manager.accept(sent);
   }

@@ -1,5 +1,6 @@
 package dev.ordinal.agent;
 
+import dev.ordinal.agent.life.ContainerExit;
 import dev.ordinal.agent.life.LifeAction;
 import dev.ordinal.agent.life.LifeEvent;
 import dev.ordinal.agent.life.TaskLife;
@@ -52,6 +53,7 @@ final class TaskRun {
   private final PayloadMessage.OfTask task;
   private final TaskSandbox sandbox;
   private final UsageMeter meter;
+  private final TaskGpus gpus;
   private final Outbox outbox;
   private final TaskMetadata metadata;
   private final TaskLife life;
@@ -82,7 +84,7 @@ final class TaskRun {
       MetadataEndpoint metadata,
       StartTrials trials,
       Function<String, Optional<LifeEvent.CutOff>> fence,
-      GpuLoad gpus) {}
+      Optional<MachineGpus> gpus) {}
 
   TaskRun(Site site, PayloadMessage.OfTask task, TaskSandbox sandbox, Outbox outbox) {
     this.host = site.host();
@@ -92,7 +94,8 @@ final class TaskRun {
     this.threads = new Workers(host, "task");
     this.task = task;
     this.sandbox = sandbox;
-    this.meter = new UsageMeter(host, task, sandbox, site.gpus());
+    this.meter = new UsageMeter(host, task, sandbox);
+    this.gpus = new TaskGpus(site, task, meter);
     this.outbox = outbox;
     this.metadata = site.metadata().of(task, sandbox);
     this.life = new TaskLife(TaskPlans.of(task));
@@ -201,6 +204,7 @@ final class TaskRun {
   void abandon() {
     threads.shutdownNow();
     metadata.close();
+    gpus.release();
   }
 
   /** Returns when the task has ended, and a manager has acknowledged that. */
@@ -312,7 +316,13 @@ final class TaskRun {
     try {
       running =
           TimeLimit.call(
-              host, START_MAX, canceled, () -> sandbox.start(metadata.serve(container(name))));
+              host,
+              START_MAX,
+              canceled,
+              () -> {
+                gpus.admit(name, sandbox);
+                return sandbox.start(metadata.serve(container(name)));
+              });
     } catch (ExecutionException failed) {
       events.offer(judge(name, failed));
       return;
@@ -357,15 +367,15 @@ final class TaskRun {
     if (meter.watch(name, running, isAdopted)) {
       spawn(meter::run);
     }
+    gpus.watch(name, running, this::spawn);
     observer.accept(new LifeEvent.Started(name, running.start()));
   }
 
-  private static void follow(String name, RunningContainer running, Consumer<LifeEvent> observer)
+  private void follow(String name, RunningContainer running, Consumer<LifeEvent> observer)
       throws InterruptedException {
-    observer.accept(
-        new LifeEvent.Exited(
-            name,
-            running.awaitExit(health -> observer.accept(new LifeEvent.Checked(name, health)))));
+    ContainerExit exit =
+        running.awaitExit(health -> observer.accept(new LifeEvent.Checked(name, health)));
+    observer.accept(new LifeEvent.Exited(name, gpus.judge(name, exit)));
   }
 
   private PayloadMessage.OfContainer container(String name) {

@@ -1,5 +1,6 @@
 package dev.ordinal.agent;
 
+import dev.ordinal.agent.gpu.GpuUse;
 import dev.ordinal.agent.runtime.RunningContainer;
 import dev.ordinal.agent.runtime.TaskSandbox;
 import dev.ordinal.agent.runtime.UseCounters;
@@ -22,8 +23,6 @@ final class UsageMeter {
   private final Host host;
   private final PayloadMessage.OfTask task;
   private final TaskSandbox sandbox;
-  private final GpuLoad gpus;
-  private final List<String> gpuIds;
 
   /** The latest run of each container that can be measured, by name. */
   private final Map<String, CountedRun> runs = new ConcurrentSkipListMap<>();
@@ -37,16 +36,10 @@ final class UsageMeter {
   private long latestNanos;
   private @Nullable TaskTotals totals;
 
-  UsageMeter(Host host, PayloadMessage.OfTask task, TaskSandbox sandbox, GpuLoad gpus) {
+  UsageMeter(Host host, PayloadMessage.OfTask task, TaskSandbox sandbox) {
     this.host = host;
     this.task = task;
     this.sandbox = sandbox;
-    this.gpus = gpus;
-    this.gpuIds =
-        task.containers().stream()
-            .flatMap(each -> task.gpuIds(each.name()).stream())
-            .distinct()
-            .toList();
   }
 
   /**
@@ -70,7 +63,6 @@ final class UsageMeter {
         return false;
       }
       tally = new UseTally(host.nanoTime(), isAdopted);
-      gpus.take(gpuIds);
       return true;
     }
   }
@@ -101,8 +93,7 @@ final class UsageMeter {
     latestNanos = host.nanoTime();
     latest = Optional.empty();
     if (totals == null && counters.isPresent() && counters.get().memoryBytes() > 0) {
-      Optional<TaskUsage.OfGpus> ofGpus = gpus.of(gpuIds);
-      sums.add(latestNanos, counters.get(), ofGpus);
+      sums.add(latestNanos, counters.get());
       latest =
           sums.cpu()
               .map(cpu ->
@@ -111,9 +102,16 @@ final class UsageMeter {
                       cpu,
                       counters.get().memoryBytes(),
                       restarts,
-                      ofGpus.orElse(null)));
+                      sums.gpus(latestNanos).orElse(null)));
     }
     return sums.pause(latestNanos, pause);
+  }
+
+  /** Adds a sample of the task's GPUs. */
+  synchronized void noteGpus(GpuUse use) {
+    if (tally != null && totals == null) {
+      tally.addGpus(host.nanoTime(), use);
+    }
   }
 
   /** Empty if the task has no recent sample. */
@@ -135,7 +133,6 @@ final class UsageMeter {
             hasGap || last.isEmpty()
                 ? TaskTotals.UNKNOWN
                 : sums.end(host.nanoTime(), last.get(), isFinal);
-        gpus.release(gpuIds);
       }
     }
   }

@@ -1,5 +1,6 @@
 package dev.ordinal.agent;
 
+import dev.ordinal.agent.gpu.GpuUse;
 import dev.ordinal.agent.runtime.UseCounters;
 import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.usage.TaskTotals;
@@ -37,6 +38,8 @@ final class UseTally {
   private final Series memory = new Series();
   private final Series gpuMilli = new Series();
   private final Series gpuMemory = new Series();
+  private Optional<GpuUse> gpuUse = Optional.empty();
+  private long gpuNanos;
   private boolean hasSample;
   private boolean isPeakMissed;
   private long peakCpu;
@@ -70,6 +73,7 @@ final class UseTally {
 
   UseTally(long nanos, boolean isAdopted) {
     this.firstNanos = nanos;
+    this.gpuNanos = nanos;
     this.isAdopted = isAdopted;
     if (!isAdopted) {
       window.add(new Point(nanos, 0));
@@ -77,14 +81,27 @@ final class UseTally {
   }
 
   /** Adds a sample of the running task. */
-  void add(long nanos, UseCounters counters, Optional<TaskUsage.OfGpus> gpus) {
+  void add(long nanos, UseCounters counters) {
     long held = nanos - (window.isEmpty() ? firstNanos : window.getLast().nanos);
     memory.add(Math.ceilDiv(counters.memoryBytes(), MIB), held);
-    gpus.ifPresent(use -> {
-      gpuMilli.add(use.milli(), held);
-      gpuMemory.add(use.memory(), held);
-    });
     addTotals(nanos, counters);
+  }
+
+  /** Adds a sample of its GPUs. It stands for the time since the last one. */
+  void addGpus(long nanos, GpuUse use) {
+    if (use.milli() != null) {
+      gpuMilli.add(use.milli(), nanos - gpuNanos);
+    }
+    gpuMemory.add(use.memoryMib(), nanos - gpuNanos);
+    gpuUse = Optional.of(use);
+    gpuNanos = nanos;
+  }
+
+  /** The present use of its GPUs; empty without a recent sample. */
+  Optional<TaskUsage.OfGpus> gpus(long nanos) {
+    return gpuUse
+        .filter(_ -> nanos - gpuNanos < TaskUsage.Samples.AGE_MAX.toNanos())
+        .map(use -> TaskUsage.OfGpus.of(use.milli(), use.memoryMib()));
   }
 
   /**

@@ -281,7 +281,7 @@ class EngineFaultsIT {
               metadata,
               new StartTrials(host, runtime, threads),
               _ -> Optional.empty(),
-              new GpuLoad());
+              Optional.empty());
       FutureTask<String> life = new FutureTask<>(() -> live(site, runtime));
       threads.execute(life);
       return await()

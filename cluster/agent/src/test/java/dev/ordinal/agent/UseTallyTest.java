@@ -2,8 +2,8 @@ package dev.ordinal.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.agent.gpu.GpuUse;
 import dev.ordinal.agent.runtime.UseCounters;
-import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.usage.TaskTotals;
 import java.util.Iterator;
 import java.util.List;
@@ -15,14 +15,10 @@ class UseTallyTest {
 
   private static UseTally sampled(boolean isAdopted, long kernelPeak) {
     UseTally tally = new UseTally(0, isAdopted);
-    tally.add(
-        10 * SECOND,
-        new UseCounters(10 * SECOND, 40 << 20, kernelPeak << 20),
-        Optional.of(new TaskUsage.OfGpus(800, 900)));
-    tally.add(
-        40 * SECOND,
-        new UseCounters(25 * SECOND, 20 << 20, kernelPeak << 20),
-        Optional.of(new TaskUsage.OfGpus(400, 100)));
+    tally.add(10 * SECOND, new UseCounters(10 * SECOND, 40 << 20, kernelPeak << 20));
+    tally.addGpus(10 * SECOND, new GpuUse(800L, 900));
+    tally.add(40 * SECOND, new UseCounters(25 * SECOND, 20 << 20, kernelPeak << 20));
+    tally.addGpus(40 * SECOND, new GpuUse(400L, 100));
     return tally;
   }
 

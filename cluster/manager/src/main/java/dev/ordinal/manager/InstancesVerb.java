@@ -2,14 +2,17 @@ package dev.ordinal.manager;
 
 import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.diagnosis.QuarantineWords;
+import dev.ordinal.manager.inspect.GpuSummary;
 import dev.ordinal.manager.inspect.InstanceSummary;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Quarantine;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.terminal.Table;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -43,12 +46,23 @@ final class InstancesVerb extends TableVerb<InstanceSummary> {
   @Override
   Table table() {
     return new Table(
-        "instance", "status", "agent", "tasks", "free CPU", "free MiB", "type", "zone", "host");
+        "instance",
+        "status",
+        "agent",
+        "tasks",
+        "free CPU",
+        "free MiB",
+        "type",
+        "zone",
+        "host",
+        "free GPUs",
+        "GPU model");
   }
 
   @Override
   void addTo(Table table, List<InstanceSummary> rows, Moment now, ListingSource source) {
     for (InstanceSummary row : rows) {
+      Optional<GpuSummary> gpus = Optional.ofNullable(row.gpus());
       table.row(
           fullIds ? row.id() : IdCell.of(row.id()),
           row.status(),
@@ -58,8 +72,21 @@ final class InstancesVerb extends TableVerb<InstanceSummary> {
           row.memory().free() + "/" + row.memory().total(),
           Objects.requireNonNullElse(row.type(), "-"),
           Objects.requireNonNullElse(row.zone(), "-"),
-          Objects.requireNonNullElse(row.host(), "-"));
+          Objects.requireNonNullElse(row.host(), "-"),
+          gpus.map(InstancesVerb::freeGpus).orElse("-"),
+          gpus.map(InstancesVerb::model).orElse("-"));
     }
+  }
+
+  private static String freeGpus(GpuSummary gpus) {
+    return BigDecimal.valueOf(gpus.freeMilli(), 3).stripTrailingZeros().toPlainString()
+        + "/"
+        + gpus.count();
+  }
+
+  private static String model(GpuSummary gpus) {
+    return Objects.requireNonNullElse(gpus.model(), "unknown")
+        + (gpus.memory() == null ? "" : " (%d MiB)".formatted(gpus.memory()));
   }
 
   private static String agent(InstanceSummary row) {

@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -113,17 +115,21 @@ final class TasksVerb extends TableVerb<TaskSummary> {
           note(
               row,
               used.map(TaskUsage::gpu)
-                  .map(TaskUsage.OfGpus::milli)
-                  .or(() -> ended.map(TaskTotals::meanGpuMilli))));
+                  .flatMap(TaskUsage.OfGpus::knownMilli)
+                  .or(() -> ended.map(TaskTotals::meanGpuMilli)),
+              used.map(TaskUsage::gpu)
+                  .map(TaskUsage.OfGpus::memory)
+                  .or(() -> ended.map(TaskTotals::peakGpuMemory))));
     }
   }
 
-  private static String note(TaskSummary row, Optional<Long> gpuMilli) {
-    return Extent.ofText().choose(row.note(), Phrases.cut(row.note(), NOTE_LENGTH_MAX))
-        + gpuMilli
-            .map(busy ->
-                (row.note().isEmpty() ? "" : ", ") + Resources.Kind.GPU.withUnit(busy) + " busy")
-            .orElse("");
+  private static String note(TaskSummary row, Optional<Long> gpuMilli, Optional<Long> gpuMib) {
+    return Stream.of(
+            Extent.ofText().choose(row.note(), Phrases.cut(row.note(), NOTE_LENGTH_MAX)),
+            gpuMilli.map(busy -> Resources.Kind.GPU.withUnit(busy) + " busy").orElse(""),
+            gpuMib.filter(mib -> mib > 0).map(mib -> mib + " MiB of GPU memory").orElse(""))
+        .filter(part -> !part.isEmpty())
+        .collect(Collectors.joining(", "));
   }
 
   private String instance(TaskSummary row) {

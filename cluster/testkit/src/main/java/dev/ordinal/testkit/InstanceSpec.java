@@ -83,6 +83,7 @@ public final class InstanceSpec {
         attributes.entrySet().stream()
             .map(each -> Attribute.of(each.getKey(), each.getValue()))
             .toList(),
-        IntStream.range(0, gpus).mapToObj(Integer::toString).toList());
+        IntStream.range(0, gpus).mapToObj(Integer::toString).toList(),
+        Optional.empty());
   }
 }

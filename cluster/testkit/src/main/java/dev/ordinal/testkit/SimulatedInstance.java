@@ -24,6 +24,9 @@ public final class SimulatedInstance {
 
   private static final Duration WATCHDOG_DELAY = Duration.ofSeconds(30);
 
+  /** The managers know within this time that a GPU has failed or recovered. */
+  private static final Duration GPU_NOTICE = Duration.ofSeconds(45);
+
   private final EventLoop loop;
   private final Managers managers;
   private final SimulatedEngine engine;
@@ -43,8 +46,8 @@ public final class SimulatedInstance {
 
   private SimulatedProcess startAgent() {
     SimulatedProcess own = loop.process("the agent of " + name());
-    Agent started =
-        new Agent(managers.client(uplink, own), engine.machine(), engine, engine.identity());
+    Agent.Machine machine = engine.gpus().checked();
+    Agent started = new Agent(managers.client(uplink, own), machine, engine, engine.identity());
     var _ =
         started.refusal().thenAccept(why -> loop.fail(own.name(), new IllegalStateException(why)));
     started.start();
@@ -189,11 +192,40 @@ public final class SimulatedInstance {
    * @throws IllegalArgumentException if the instance has no such GPU
    */
   public void breakGpu(String gpu, Duration duration) {
+    fault("has the broken GPU " + gpu, duration, engine.breakGpu(existing(gpu)));
+  }
+
+  /**
+   * Takes a GPU off the bus until {@link #repairGpu}. Containers still start with it, but their
+   * programs exit with 1.
+   *
+   * @throws IllegalArgumentException if the instance has no such GPU
+   */
+  public void loseGpu(String gpu) {
+    engine.gpus().lose(existing(gpu));
+    loop.announce(name() + " loses its GPU " + gpu);
+    loop.fault(GPU_NOTICE, () -> {});
+  }
+
+  /** Brings a lost GPU back. It gets tasks again within 45 s. */
+  public void repairGpu(String gpu) {
+    engine.gpus().repair(existing(gpu));
+    loop.announce(name() + " has its GPU " + gpu + " again");
+    loop.fault(GPU_NOTICE, () -> {});
+  }
+
+  /** Lets the GPU driver answer no check, while the GPUs work. */
+  public void hangGpuChecks(Duration duration) {
+    fault(
+        "hangs in GPU checks", duration, engine.impair(SimulatedEngine.Defect.HANGS_IN_GPU_CHECKS));
+  }
+
+  private String existing(String gpu) {
     if (!engine.machine().gpus().contains(gpu)) {
       throw new IllegalArgumentException(
           "%s has no GPU %s; it has %s".formatted(name(), gpu, engine.machine().gpus()));
     }
-    fault("has the broken GPU " + gpu, duration, engine.breakGpu(gpu));
+    return gpu;
   }
 
   /** Makes every pull of an image fail, as if the registry did not answer. */

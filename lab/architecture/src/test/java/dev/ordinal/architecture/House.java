@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 final class House {
   /** Same input, same output: the packages that decide. They do nothing else. */
   static final String[] PURE = {
+    "dev.ordinal.agent.gpu..",
     "dev.ordinal.agent.life..",
     "dev.ordinal.agent.network.plan..",
     "dev.ordinal.backup.catalog..",

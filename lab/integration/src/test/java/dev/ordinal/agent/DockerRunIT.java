@@ -95,7 +95,7 @@ class DockerRunIT {
                   metadata,
                   new StartTrials(Host.system(), where, threads),
                   _ -> Optional.empty(),
-                  new GpuLoad()),
+                  Optional.empty()),
               task,
               where.sandbox(task),
               new Outbox(Host.system(), some -> reports.addAll(some.get())));

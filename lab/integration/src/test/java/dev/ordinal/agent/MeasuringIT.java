@@ -68,7 +68,7 @@ class MeasuringIT {
       sandbox = runtime.sandbox(task);
       Optional<RunningContainer> found = sandbox.find(task.containers().getFirst());
       container = found.isPresent() ? found.get() : sandbox.start(task.containers().getFirst());
-      meter = new UsageMeter(Host.system(), task, sandbox, new GpuLoad());
+      meter = new UsageMeter(Host.system(), task, sandbox);
       assertThat(meter.watch("main", container, found.isPresent())).isTrue();
       var _ =
           threads.submit(() -> {

@@ -248,7 +248,7 @@ class LookingAroundIT {
     assertThat(rows("services").getFirst()).startsWith("web ok 1 0 1 " + cluster + ":1 ");
     assertThat(rows("services", "--problems")).isEmpty();
     assertThat(rows("instances").getFirst())
-        .endsWith("ACTIVE connected 1 4096/4096 4080/4096 - rack-1 -");
+        .endsWith("ACTIVE connected 1 4096/4096 4080/4096 - rack-1 - - -");
 
     scheduler.close();
     try {

@@ -47,6 +47,15 @@ sealed interface CgroupCounters {
     }
   }
 
+  /** Whether a process is in the cgroup of a container, or below it. */
+  static boolean isInContainer(String id, long process) {
+    try {
+      return KernelFile.read(Path.of("/proc/" + process, "cgroup")).text().contains(id);
+    } catch (IOException ended) {
+      return false;
+    }
+  }
+
   /** Each controller has its own hierarchy. */
   record V1(Path cpu, Path memory) implements CgroupCounters {
     @Override

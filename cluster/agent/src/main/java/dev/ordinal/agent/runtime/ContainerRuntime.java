@@ -51,11 +51,6 @@ public interface ContainerRuntime extends AutoCloseable {
     return false;
   }
 
-  /** Whether its tasks may get real GPUs. */
-  default boolean hasGpus() {
-    return false;
-  }
-
   /** The version of the engine; empty: there is none. */
   default Optional<String> engineVersion() throws InterruptedException {
     return Optional.empty();

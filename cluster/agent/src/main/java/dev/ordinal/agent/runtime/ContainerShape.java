@@ -38,6 +38,7 @@ record ContainerShape(
 
   private static final long QUOTA_MICROS_MIN = 1_000;
   private static final int MIB_BITS = 20;
+  private static final long ENGINE_SHARED_BYTES = 64L << MIB_BITS;
 
   /** The name in Docker of a container or volume of a task. */
   static String name(PayloadMessage.OfTask task, String of) {
@@ -120,6 +121,9 @@ record ContainerShape(
       resolve(host);
     }
     limit(container, host);
+    if (task.ipcMode() == null && sharedBytes(settings) > 0) {
+      host.put("ShmSize", sharedBytes(settings));
+    }
     giveGpus(task.gpuIds(container.name()), request);
     new DockerVolumes(task).mount(container, folders, host);
     share(host, "PidMode", task.pidMode());
@@ -195,6 +199,20 @@ record ContainerShape(
     }
   }
 
+  /**
+   * The size of {@code /dev/shm}; 0: the engine's default, which is too small for PyTorch's data
+   * loader. Its pages count as the container's memory, so a large one takes nothing from others.
+   */
+  private long sharedBytes(ContainerSettings settings) {
+    JsonNode host = settings.hostConfig();
+    long limit =
+        settings.container().memory() > 0
+            ? (long) settings.container().memory() << MIB_BITS
+            : Math.max(size(task).memoryBytes(), host.path("MemoryReservation").asLong(0));
+    long asked = host.path("ShmSize").asLong(0);
+    return asked > 0 || limit <= ENGINE_SHARED_BYTES ? asked : limit;
+  }
+
   /** Gives these GPUs to the container that {@code request} creates. */
   static void giveGpus(List<String> gpus, ObjectNode request) {
     if (!gpus.isEmpty()) {
@@ -223,11 +241,7 @@ record ContainerShape(
     // As process 1 of the task it inherits orphans, which Docker's init reaps.
     host.put("Init", OF_TASK.equals(task.pidMode()));
     if (OF_TASK.equals(task.ipcMode())) {
-      long bytes =
-          ContainerSettings.of(task).stream()
-              .mapToLong(each -> each.hostConfig().path("ShmSize").asLong(0))
-              .max()
-              .orElse(0);
+      long bytes = ContainerSettings.of(task).stream().mapToLong(this::sharedBytes).max().orElse(0);
       host.put("IpcMode", "shareable").put("ShmSize", bytes);
     }
     if (sharesNetwork(task)) {

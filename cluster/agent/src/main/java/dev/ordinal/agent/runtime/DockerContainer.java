@@ -2,6 +2,7 @@ package dev.ordinal.agent.runtime;
 
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import com.google.common.base.Suppliers;
+import com.google.common.collect.Sets;
 import dev.ordinal.agent.life.ContainerExit;
 import dev.ordinal.agent.life.ContainerStart;
 import dev.ordinal.manager.model.Container.NetworkInterface;
@@ -16,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -162,6 +164,11 @@ final class DockerContainer implements RunningContainer {
               .tryFind("/containers/" + id + "/stats?stream=false&one-shot=true")
               .flatMap(UseCounters::ofDocker);
     });
+  }
+
+  @Override
+  public Set<Long> ownOf(Set<Long> processes) {
+    return Set.copyOf(Sets.filter(processes, each -> CgroupCounters.isInContainer(id, each)));
   }
 
   /** Asks for past events too, as the engine answers before it subscribes. */

@@ -199,8 +199,7 @@ public final class DockerRuntime implements ContainerRuntime {
     return known;
   }
 
-  @Override
-  public boolean hasGpus() {
+  boolean hasGpus() {
     return hasGpus;
   }
 

@@ -1,6 +1,7 @@
 package dev.ordinal.agent.runtime;
 
 import com.github.dockerjava.transport.DockerHttpClient.Request.Method;
+import dev.ordinal.agent.gpu.GpuInventory;
 import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import dev.ordinal.manager.model.MachineFault;
 import dev.ordinal.manager.model.TaskStatus;
@@ -21,6 +22,7 @@ final class DockerSandbox implements TaskSandbox {
   private final PayloadMessage.OfTask task;
   private final DockerRuntime runtime;
   private final Engine engine;
+  private volatile GpuInventory gpus = GpuInventory.SILENT;
   private final DockerVolumes volumes;
   private volatile boolean hasNetwork;
 
@@ -131,6 +133,11 @@ final class DockerSandbox implements TaskSandbox {
     return runtime.images().provide(task.arn(), container, digest(container));
   }
 
+  @Override
+  public void describeGpus(GpuInventory found) {
+    gpus = found;
+  }
+
   private Optional<String> digest(PayloadMessage.OfContainer container) {
     return Optional.ofNullable(task.provisions().digests().get(container.name()));
   }
@@ -143,6 +150,8 @@ final class DockerSandbox implements TaskSandbox {
       ObjectNode request = shape.of(container, volumes.provide(container, engine));
       request.put("Image", runtime.images().choose(container.image(), digest(container)));
       new GpuVariables(task.gpuIds(container.name()), runtime.hasGpus()).setIn(request);
+      FrameworkDefaults.setIn(
+          request, gpus.hasUnifiedMemory(task.gpuIds(container.name())), engine);
       runtime.openFiles().setIn(request);
       run(container.name(), DockerLogLimits.apply(request, runtime.info()));
     } catch (Engine.Refused refused) {

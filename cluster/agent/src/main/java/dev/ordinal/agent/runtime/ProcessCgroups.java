@@ -177,6 +177,16 @@ final class ProcessCgroups implements ProcessTag.Source {
       }
     }
 
+    /** The list of members hides a process that has begun to exit. */
+    @Override
+    public boolean isGone() {
+      try {
+        return KernelFile.read(folder.resolve("cgroup.events")).number("populated ") == 0;
+      } catch (IOException removed) {
+        return true;
+      }
+    }
+
     @Override
     public String text() {
       return folder.toString();

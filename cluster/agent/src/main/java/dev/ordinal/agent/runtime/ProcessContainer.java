@@ -10,7 +10,6 @@ import dev.ordinal.manager.model.Container.Observed;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.protocol.ExecRequest;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,6 +21,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** One run of a container as a process, with its health checks. */
@@ -33,6 +34,7 @@ final class ProcessContainer implements RunningContainer {
   private final CompletableFuture<Process> exit;
   private final Optional<Probe> probe;
   private final Duration patience;
+  private final boolean hasGpus;
   private final Optional<Integer> heldPort;
   private final ContainerStart start;
   private final CompletableFuture<Instant> finished;
@@ -49,15 +51,16 @@ final class ProcessContainer implements RunningContainer {
       Launched main,
       ProcessOutput output,
       HostPorts.Given ports,
-      Optional<Probe> probe,
-      Duration patience) {
+      ContainerSettings settings,
+      Duration usualPatience) {
     this.launcher = launcher;
     this.main = main;
     this.output = output;
     this.exit = main.process().onExit();
     this.finished = exit.thenApply(_ -> Instant.now());
-    this.probe = probe;
-    this.patience = patience;
+    this.probe = settings.probe();
+    this.patience = settings.stopTimeout(usualPatience);
+    this.hasGpus = !settings.task().gpuIds(settings.container().name()).isEmpty();
     this.heldPort = ports.held();
     String id = Long.toString(main.process().pid());
     this.start =
@@ -113,7 +116,22 @@ final class ProcessContainer implements RunningContainer {
     return Optional.of(() -> hasExited() ? atExit : ProcessStats.counters(main.family()));
   }
 
-  /** Kills whatever the process leaves behind, as the end of a container does. */
+  @Override
+  public Set<Long> ownOf(Set<Long> processes) {
+    return families()
+        .flatMap(each -> each.ids().stream())
+        .filter(processes::contains)
+        .collect(Collectors.toSet());
+  }
+
+  private Stream<ProcessFamily> families() {
+    return Stream.concat(Stream.of(main.family()), commands.stream());
+  }
+
+  /**
+   * Kills whatever the process leaves behind, as the end of a container does. With GPUs, it waits
+   * until all of that has gone.
+   */
   @Override
   public ContainerExit awaitExit(Consumer<HealthStatus> health) throws InterruptedException {
     if (probe.isPresent()) {
@@ -122,8 +140,11 @@ final class ProcessContainer implements RunningContainer {
     int code = main.process().waitFor();
     long ranMillis = ranMillis();
     atExit = ProcessStats.atExit(main);
-    main.family().kill();
-    commands.forEach(ProcessFamily::kill);
+    List<ProcessFamily> all = families().toList();
+    all.forEach(ProcessFamily::kill);
+    if (hasGpus) {
+      LastProcesses.await(all.stream().flatMap(each -> each.tag().stream()).toList());
+    }
     output.awaitEnd();
     ExitFacts facts =
         new ExitFacts(
@@ -169,13 +190,7 @@ final class ProcessContainer implements RunningContainer {
 
   /** The kernel knows of an exit before the JVM does. */
   private boolean isAlive() {
-    try {
-      KernelFile status = KernelFile.read(Path.of("/proc/" + main.process().pid(), "status"));
-      return !hasExited()
-          && (!status.text().contains("\nState:\tZ") || status.number("Threads:") > 1);
-    } catch (IOException goneOrNotLinux) {
-      return !hasExited() && main.family().parent().isAlive();
-    }
+    return !hasExited() && ProcessFamily.isAlive(main.family().parent());
   }
 
   private long ranMillis() {

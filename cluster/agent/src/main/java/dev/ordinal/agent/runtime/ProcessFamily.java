@@ -58,22 +58,35 @@ record ProcessFamily(ProcessHandle parent, Optional<ProcessTag> tag) {
         folder.resolve(FILE), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
   }
 
-  /** Kills what still runs of the family that an earlier agent recorded in {@code folder}. */
-  static void killNoted(Path folder) throws IOException {
+  /**
+   * Kills what still runs of the family that an earlier agent recorded in {@code folder}, and
+   * returns its tags.
+   */
+  static List<ProcessTag> killNoted(Path folder) throws IOException {
     Path file = folder.resolve(FILE);
     List<String> noted = Files.exists(file) ? Files.readAllLines(file) : List.of();
     // A crash may leave the file empty, and a task may have written to it.
     if (noted.isEmpty() || !noted.getFirst().matches("\\d{1,18} .*")) {
-      return;
+      return List.of();
     }
     String name = noted.getFirst();
     ProcessHandle.of(Long.parseLong(name.substring(0, name.indexOf(' '))))
         .filter(process -> name(process).equals(name))
         .ifPresent(process -> new ProcessFamily(process, Optional.empty()).kill());
-    noted.stream()
-        .skip(1)
-        .flatMap(line -> ProcessTag.parse(line).stream())
-        .forEach(ProcessTag::kill);
+    List<ProcessTag> tags =
+        noted.stream().skip(1).flatMap(line -> ProcessTag.parse(line).stream()).toList();
+    tags.forEach(ProcessTag::kill);
+    return tags;
+  }
+
+  /** Whether a thread of the process is left. A zombie holds nothing. */
+  static boolean isAlive(ProcessHandle process) {
+    try {
+      KernelFile status = KernelFile.read(Path.of("/proc/" + process.pid(), "status"));
+      return !status.text().contains("\nState:\tZ") || status.number("Threads:") > 1;
+    } catch (IOException goneOrNotLinux) {
+      return process.isAlive();
+    }
   }
 
   /** Identifies a process by ID and start time, as IDs are reused. */

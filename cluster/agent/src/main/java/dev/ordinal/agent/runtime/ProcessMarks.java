@@ -116,6 +116,11 @@ final class ProcessMarks implements ProcessTag.Source {
     }
 
     @Override
+    public boolean isGone() {
+      return processes().stream().noneMatch(ProcessFamily::isAlive);
+    }
+
+    @Override
     public void kill() {
       Set<ProcessHandle> killed = new HashSet<>();
       for (int round = 0; round < ROUNDS_MAX; round++) {

@@ -90,8 +90,7 @@ public final class ProcessRuntime implements ContainerRuntime {
     }
   }
 
-  @Override
-  public boolean hasGpus() {
+  boolean hasGpus() {
     return hasGpus;
   }
 

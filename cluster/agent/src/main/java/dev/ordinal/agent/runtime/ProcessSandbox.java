@@ -1,5 +1,7 @@
 package dev.ordinal.agent.runtime;
 
+import com.google.common.base.Strings;
+import dev.ordinal.agent.gpu.GpuInventory;
 import dev.ordinal.agent.output.PrivateFolders;
 import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import dev.ordinal.agent.runtime.ProcessLauncher.Launched;
@@ -30,6 +32,7 @@ final class ProcessSandbox implements TaskSandbox {
   private final Path folder;
   private final ProcessRuntime runtime;
   private final HostPorts ports = new HostPorts();
+  private volatile GpuInventory gpus = GpuInventory.SILENT;
 
   /** By the container's name. */
   private final Map<String, List<NetworkBinding>> bindings = new HashMap<>();
@@ -45,13 +48,17 @@ final class ProcessSandbox implements TaskSandbox {
 
   /** Kills the processes of an earlier agent, if any are left: nobody could learn their exit. */
   @Override
-  public Optional<RunningContainer> find(PayloadMessage.OfContainer container) {
+  public Optional<RunningContainer> find(PayloadMessage.OfContainer container)
+      throws InterruptedException {
     Path home = folder.resolve(container.name());
     if (!Files.exists(home)) {
       return Optional.empty();
     }
     try {
-      ProcessFamily.killNoted(home);
+      List<ProcessTag> killed = ProcessFamily.killNoted(home);
+      if (!task.gpuIds(container.name()).isEmpty()) {
+        LastProcesses.await(killed);
+      }
     } catch (IOException e) {
       LOG.atWarn().setCause(e).log("the record of an earlier agent cannot be read");
     }
@@ -69,6 +76,11 @@ final class ProcessSandbox implements TaskSandbox {
               .formatted(container.image()));
     }
     return Optional.empty();
+  }
+
+  @Override
+  public void describeGpus(GpuInventory found) {
+    gpus = found;
   }
 
   private static List<String> command(ContainerSettings settings) {
@@ -125,8 +137,8 @@ final class ProcessSandbox implements TaskSandbox {
           main,
           new ProcessOutput(main.process(), runtime.output(), id, container.name()),
           given,
-          settings.probe(),
-          settings.stopTimeout(runtime.patience()));
+          settings,
+          runtime.patience());
     } catch (IOException e) {
       throw StartFailed.because(String.valueOf(e.getMessage()));
     }
@@ -154,8 +166,16 @@ final class ProcessSandbox implements TaskSandbox {
         variables.put("PORT_" + port.containerPort(), Integer.toString(port.hostPort()));
       }
     }
+    List<String> ids = task.gpuIds(own.container().name());
     variables.putAll(
-        new GpuVariables(task.gpuIds(own.container().name()), runtime.hasGpus()).ofProcess());
+        new GpuVariables(ids.stream().map(gpus::cudaName).toList(), runtime.hasGpus()).ofProcess());
+    if (!ids.isEmpty()) {
+      variables.putAll(
+          FrameworkDefaults.ofProcess(
+              own.container().environment(),
+              gpus.hasUnifiedMemory(ids),
+              Strings.nullToEmpty(System.getenv(FrameworkDefaults.LIBRARIES))));
+    }
     return variables;
   }
 

@@ -27,6 +27,9 @@ sealed interface ProcessTag permits ProcessCgroups.Group, ProcessMarks.Mark {
   /** Kills them, and those that they start meanwhile. */
   void kill();
 
+  /** Whether all of them have exited, after a {@link #kill}. */
+  boolean isGone();
+
   /** One line that {@link #parse} reads. */
   String text();
 

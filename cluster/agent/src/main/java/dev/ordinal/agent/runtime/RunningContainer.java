@@ -7,6 +7,7 @@ import dev.ordinal.manager.protocol.ExecRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** One run of a container, from a start to the next exit. */
@@ -43,6 +44,11 @@ public interface RunningContainer {
   /** Empty if its use cannot be measured. */
   default Optional<Gauge> gauge() {
     return Optional.empty();
+  }
+
+  /** Returns those of these processes of the machine that belong to it. */
+  default Set<Long> ownOf(Set<Long> processes) {
+    return Set.of();
   }
 
   /** Asks it to end, and kills it after its stop timeout. May block for that long. */

@@ -1,5 +1,6 @@
 package dev.ordinal.agent.runtime;
 
+import dev.ordinal.agent.gpu.GpuInventory;
 import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.net.InetAddress;
@@ -20,6 +21,9 @@ public interface TaskSandbox {
       throws StartFailed, InterruptedException {
     return Optional.empty();
   }
+
+  /** Takes what is known about the machine's GPUs, for the starts that follow. */
+  default void describeGpus(GpuInventory found) {}
 
   /** Starts the container, or restarts it after an exit, and returns when it runs. */
   RunningContainer start(PayloadMessage.OfContainer container)

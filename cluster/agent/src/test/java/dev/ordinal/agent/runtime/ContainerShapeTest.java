@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -19,6 +21,25 @@ class ContainerShapeTest {
     return new ContainerShape(task, Optional.empty(), cgroup)
         .of(task.containers().getFirst(), Map.of())
         .path("HostConfig");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          {}                 | {'memory': 4096}                                     | 4096
+          {'memory': 2048}   | {}                                                   | 2048
+          {}                 | {'hostConfig': {'MemoryReservation': 1073741824}}    | 1024
+          {}                 | {'memory': 4096, 'hostConfig': {'ShmSize': 1048576}} | 1
+          {}                 | {'memory': 32}                                       | 0
+          {'ipcMode': 'host'}| {'memory': 4096}                                     | 0
+          """)
+  void sharedMemoryIsAsLargeAsTheContainersMemory(String ofTask, String ofContainer, long mib)
+      throws Exception {
+    JsonNode host = host(task("id", ofTask, container(ofContainer)), Optional.empty());
+    assertThat(host.path("ShmSize").asLong(0)).isEqualTo(mib << 20);
   }
 
   @Test

@@ -5,11 +5,13 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.model.Attachment;
 import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.Quarantine;
 import dev.ordinal.manager.model.Resource;
 import dev.ordinal.manager.model.ResourceName;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.TaskStatus;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A container instance as the API returns it. */
@@ -27,7 +29,14 @@ record DescribedInstance(
     private static Health of(InstanceState state) {
       String why = state.instance().impairment();
       if (state.agentConnected()) {
-        return new Health("OK", List.of());
+        String gpus =
+            state.instance().quarantines().stream()
+                .filter(Quarantine::excludesGpu)
+                .map(each -> "GPU %s: %s".formatted(each.gpu(), each.reason()))
+                .collect(Collectors.joining("; "));
+        return gpus.isEmpty()
+            ? new Health("OK", List.of())
+            : new Health("IMPAIRED", List.of(new Check("ACCELERATED_COMPUTE", "IMPAIRED", gpus)));
       }
       return why == null
           ? new Health("INSUFFICIENT_DATA", List.of())

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.channel;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -31,10 +32,29 @@ public record TaskUsage(
   /** How long a manager waits for its agents. */
   public static final Duration PATIENCE = Duration.ofSeconds(3);
 
-  /** The busy thousandths of a task's GPUs, and their memory in MiB. */
-  public record OfGpus(long milli, long memory) {
+  /**
+   * The busy thousandths of a task's GPUs, and their memory in MiB.
+   *
+   * @param lacksLoad true: the driver reports only memory, and {@code milli} is too low
+   */
+  public record OfGpus(
+      long milli,
+      long memory,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean lacksLoad) {
+    /** Takes null for an unknown load. */
+    public static OfGpus of(@Nullable Long milli, long memory) {
+      return milli == null ? new OfGpus(0, memory, true) : new OfGpus(milli, memory, null);
+    }
+
+    public Optional<Long> knownMilli() {
+      return Optional.of(milli).filter(_ -> lacksLoad == null);
+    }
+
     public OfGpus plus(OfGpus other) {
-      return new OfGpus(milli + other.milli, memory + other.memory);
+      return new OfGpus(
+          milli + other.milli,
+          memory + other.memory,
+          lacksLoad == null ? other.lacksLoad : lacksLoad);
     }
   }
 

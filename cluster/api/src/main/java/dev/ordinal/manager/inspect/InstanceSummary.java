@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param tasks those that have not stopped
  * @param cpu in units, 1,024 a core
  * @param memory in MiB
+ * @param gpus null: it has none
  * @param impairment why it cannot run tasks
  * @param unknownTasks the ARNs of tasks that are there, but not in the store; null: none
  * @param quarantines those of the instance and its GPUs that are in force; null: none
@@ -33,6 +34,7 @@ public record InstanceSummary(
     int tasks,
     Capacity cpu,
     Capacity memory,
+    @Nullable GpuSummary gpus,
     @Nullable String type,
     @Nullable String zone,
     @Nullable String host,
@@ -92,6 +94,7 @@ public record InstanceSummary(
         state.tasks().size(),
         new Capacity(state.free().cpu(), state.instance().registered(Resource.CPU)),
         new Capacity(state.free().memory(), state.instance().registered(Resource.MEMORY)),
+        GpuSummary.of(state).orElse(null),
         instance.attribute("ecs.instance-type"),
         instance.attribute("ecs.availability-zone"),
         instance.attribute(Capabilities.HOSTNAME),

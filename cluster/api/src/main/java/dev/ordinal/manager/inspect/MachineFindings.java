@@ -5,8 +5,10 @@ import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.diagnosis.QuarantineWords;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.network.ClusterFeatures;
@@ -158,7 +160,24 @@ public record MachineFindings(Catalog catalog, String cluster) {
       sentences.add("'ordinal cluster network' and 'ordinal cluster file-system' show more.");
     }
     sentences.addAll(aboutHosts(found.tasks()));
+    aboutGpus(found.tasks())
+        .filter(each -> !diagnosis.sentences().contains(each))
+        .forEach(sentences::add);
     return sentences.isEmpty() ? diagnosis : diagnosis.despite(sentences);
+  }
+
+  /** Describes the quarantines of the GPUs that these tasks have, or had. */
+  private Stream<String> aboutGpus(List<Task> tasks) {
+    Moment now = catalog.documents().now();
+    return tasks.stream()
+        .filter(task -> !task.gpuIds().isEmpty())
+        .flatMap(task ->
+            catalog.registered(cluster, task.instanceId()).stream()
+                .flatMap(instance -> instance.quarantines().stream())
+                .filter(each -> each.excludesGpu() && task.gpuIds().contains(each.gpu()))
+                .map(each -> QuarantineWords.of(task.instanceId(), each, now)))
+        .distinct()
+        .limit(SENTENCES_MAX);
   }
 
   /** Names each defect of the machines of these tasks once, with the first machine that has it. */

@@ -85,7 +85,7 @@ public record InstanceState(
                 Resource.taken(Resource.PORTS, taken(Port.Protocol.TCP)),
                 Resource.taken(Resource.PORTS_UDP, taken(Port.Protocol.UDP))));
     if (!instance.gpuIds().isEmpty()) {
-      resources.add(Resource.taken(Resource.GPU, freeGpus));
+      resources.add(Resource.taken(Resource.GPU, freeGpus.stream().filter(this::isInUse).toList()));
     }
     return List.copyOf(resources);
   }
@@ -164,10 +164,12 @@ public record InstanceState(
     if (instance.quarantines().isEmpty()) {
       return free;
     }
-    List<Gpu> devices = new ArrayList<>(free.devices());
-    instance.quarantines().stream()
-        .filter(each -> each.phase() == Quarantine.Phase.OUT_OF_USE)
-        .forEach(each -> devices.removeIf(gpu -> gpu.id().equals(each.gpu())));
+    List<Gpu> devices = free.devices().stream().filter(gpu -> isInUse(gpu.id())).toList();
     return new Free(free.cpu(), free.memory(), free.takenPorts(), devices);
+  }
+
+  private boolean isInUse(String gpu) {
+    return instance.quarantines().stream()
+        .noneMatch(each -> each.excludesGpu() && gpu.equals(each.gpu()));
   }
 }

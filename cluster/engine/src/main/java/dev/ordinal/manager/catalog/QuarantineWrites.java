@@ -36,7 +36,9 @@ public final class QuarantineWrites {
         seen.instanceState(cluster, before.instanceId())
             .filter(state -> !state.instance().quarantines().isEmpty())
             .isPresent();
-    if (isSuspected || after.stopCode() == Task.StopCode.TASK_FAILED_TO_START) {
+    if (isSuspected
+        || after.stopCode() == Task.StopCode.TASK_FAILED_TO_START
+        || Quarantines.hasEndedOnBrokenGpu(after)) {
       change(
           draft,
           cluster,

@@ -95,6 +95,8 @@ final class AgentRecords {
 
   /** Stores what the agent says, and returns the ARNs of the tasks that it must stop. */
   List<String> store(AgentStatus status) {
+    // Before the instance counts as connected, so that no scheduler sees a broken GPU as free.
+    GpuQuarantines.store(store, name, status.gpuFaults());
     if (status.impairment() == null && !isAnnounced) {
       isAnnounced = true;
       presence.connected(name.cluster(), name.instance(), connection);

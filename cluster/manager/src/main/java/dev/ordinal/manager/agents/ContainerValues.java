@@ -25,7 +25,7 @@ record ContainerValues(
       ContainerDefinition container, Task.Overrides.OfContainer overrides) {
     SortedMap<String, String> environment = new TreeMap<>();
     GpuRequirements.share(container)
-        .ifPresent(share -> environment.put("ORDINAL_GPU_SHARE", share));
+        .ifPresent(share -> environment.put(GpuRequirements.SHARE_VARIABLE, share));
     for (KeyValuePair each :
         Iterables.concat(container.environment(), orEmpty(overrides.environment()))) {
       environment.put(each.name(), Strings.nullToEmpty(each.value()));

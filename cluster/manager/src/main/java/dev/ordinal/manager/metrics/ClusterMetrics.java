@@ -13,6 +13,7 @@ import dev.ordinal.manager.catalog.ScalingRows;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.diagnosis.ServiceStanding;
+import dev.ordinal.manager.inspect.GpuSummary;
 import dev.ordinal.manager.inspect.Inspector;
 import dev.ordinal.manager.inspect.JobWaits;
 import dev.ordinal.manager.model.Cluster;
@@ -166,6 +167,14 @@ final class ClusterMetrics {
             quarantines,
             "The instance and its GPUs that are in quarantine.");
       }
+      GpuSummary.of(state)
+          .ifPresent(gpus -> {
+            own.gauge("instance_gpus", gpus.count(), "The GPUs of the instance.");
+            own.gauge(
+                "instance_broken_gpus",
+                instance.quarantines().stream().filter(Quarantine::excludesGpu).count(),
+                "Those of its GPUs that get no tasks.");
+          });
       if (instance.status() == ContainerInstance.Status.DRAINING) {
         own.gauge(
             "instance_draining_tasks",

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when an instance or a GPU is taken out of use, and when it is tried again. Only starts
+ * Decides when an instance or a GPU is taken out of use, and when it is tried again. Only failures
  * count that the agent has found to be the machine's fault, so a bad image counts for nothing.
  */
 public final class Quarantines {
@@ -49,23 +50,54 @@ public final class Quarantines {
 
   /** Returns whether this step of a task can say anything about its instance. */
   public static boolean isEvidence(Task.Progress before, Task.Progress after) {
-    return before.startedAt() == null
-        && !before.isStopped()
-        && (after.startedAt() != null || after.hasEndedByItself());
+    boolean isStart =
+        before.startedAt() == null && (after.startedAt() != null || after.hasEndedByItself());
+    return !before.isStopped() && (isStart || hasEndedOnBrokenGpu(after));
+  }
+
+  /** Returns whether a task has stopped, and its agent blames a GPU. */
+  public static boolean hasEndedOnBrokenGpu(Task.Progress progress) {
+    return progress.isStopped()
+        && progress.containers().stream()
+            .flatMap(each -> MachineFault.in(each.reason()).stream())
+            .anyMatch(fault -> fault.kind() == MachineFault.Kind.GPUS);
   }
 
   /**
-   * Returns the quarantines of an instance after a task has started there, or has failed to.
+   * Returns the quarantines of an instance after its agent has said which GPUs are broken.
+   *
+   * @param faults the reasons, by ID
+   */
+  public static List<Quarantine> afterCheck(
+      List<Quarantine> known, List<String> gpus, Map<String, String> faults) {
+    List<Quarantine> found = new ArrayList<>();
+    for (String gpu : gpus) {
+      String reason = faults.get(gpu);
+      if (reason != null) {
+        found.add(Quarantine.untilRecovery(gpu, Ascii.truncate(reason, REASON_MAX, "...")));
+      }
+    }
+    Stream<Quarantine> others =
+        known.stream()
+            .filter(each -> !each.awaitsRecovery())
+            .filter(each -> found.stream().noneMatch(it -> Objects.equals(it.gpu(), each.gpu())));
+    return Stream.concat(found.stream(), others).toList();
+  }
+
+  /**
+   * Returns the quarantines of an instance after a task has started there, or has failed.
    *
    * @param peers is asked only about a failure that the agent could not confirm
    */
   public static List<Quarantine> after(List<Quarantine> known, Task task, Peers peers, Moment now) {
-    if (task.progress().stopCode() != Task.StopCode.TASK_FAILED_TO_START) {
+    boolean isFailedStart = task.progress().stopCode() == Task.StopCode.TASK_FAILED_TO_START;
+    if (!isFailedStart && !hasEndedOnBrokenGpu(task.progress())) {
       return known.stream().filter(each -> !isClearedBy(each, task)).toList();
     }
     List<Quarantine> all = new ArrayList<>(known);
     for (Container container : task.progress().containers()) {
       MachineFault.in(container.reason())
+          .filter(fault -> isFailedStart || fault.kind() == MachineFault.Kind.GPUS)
           .ifPresent(fault ->
               failures(fault, task, container, peers).forEach(each -> count(all, each, now)));
     }
@@ -172,7 +204,10 @@ public final class Quarantines {
     List<String> work =
         Stream.concat(before.failedWork().stream(), Stream.of(failure.work)).toList();
     all.remove(before);
-    if (work.size() >= WORK_MIN || (failure.isConfirmed && before.rounds() > 0)) {
+    // An agent blames a GPU only after it has checked it.
+    if (failure.gpu != null
+        || work.size() >= WORK_MIN
+        || (failure.isConfirmed && before.rounds() > 0)) {
       int rounds = before.rounds() + 1;
       Moment until = later(now, Backoff.ceiling(OUT_MIN, OUT_MAX, rounds));
       all.add(

@@ -22,11 +22,19 @@ public final class QuarantineWords {
     String subject =
         (quarantine.gpu() == null ? "Instance " : "GPU %s of instance ".formatted(quarantine.gpu()))
             + Phrases.shortId(id);
+    if (quarantine.awaitsRecovery()) {
+      return "%s is in quarantine until it recovers: %s"
+          .formatted(subject, Phrases.sentence(quarantine.reason()));
+    }
     String state =
         quarantine.phase() == Quarantine.Phase.ON_TRIAL
             ? "is on trial with one task"
             : "is in quarantine for another " + Phrases.between(now, quarantine.until());
-    return "%s %s. The last start failed: %s"
-        .formatted(subject, state, Phrases.sentence(quarantine.reason()));
+    return "%s %s. The last %s failed: %s"
+        .formatted(
+            subject,
+            state,
+            quarantine.gpu() == null ? "start" : "task",
+            Phrases.sentence(quarantine.reason()));
   }
 }

@@ -54,6 +54,9 @@ public final class Capabilities {
   /** The attribute with the name of the machine that runs the tasks. */
   public static final String HOSTNAME = "ecs.ordinal.hostname";
 
+  /** The attribute with the MiB of the instance's smallest GPU. */
+  @Internal public static final String GPU_MEMORY = "ecs.ordinal.gpu-memory";
+
   /** Marks the instances of {@code cloud up}. */
   public static final String CLOUD_UP = "ecs.ordinal.cloud-up";
 

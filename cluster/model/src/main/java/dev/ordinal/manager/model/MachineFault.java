@@ -34,7 +34,7 @@ public record MachineFault(Kind kind, List<String> gpus) {
     MISMATCH,
     /** The registry of the image did not answer this instance. */
     REGISTRY,
-    /** The instance starts containers, but none with one of these GPUs. */
+    /** The instance works, but these GPUs do not. */
     GPUS
   }
 

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.placement;
 
 import com.google.common.base.Splitter;
+import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ContainerDefinition.ResourceRequirement;
@@ -21,6 +22,10 @@ import java.util.stream.Collectors;
  */
 public final class GpuRequirements {
   public static final int MODELS_LENGTH_MAX = 512;
+
+  /** Tells a container its {@link #share}. */
+  @Internal public static final String SHARE_VARIABLE = "ORDINAL_GPU_SHARE";
+
   private static final Splitter MODELS = Splitter.on('|').trimResults();
 
   private GpuRequirements() {}

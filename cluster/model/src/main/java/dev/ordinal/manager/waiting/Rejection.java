@@ -1,6 +1,7 @@
 package dev.ordinal.manager.waiting;
 
 import dev.ordinal.scheduler.chain.Free;
+import dev.ordinal.scheduler.chain.Gpu;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Obstacle;
@@ -42,8 +43,7 @@ public record Rejection(
       case CPU -> shortage(obstacle, those, need.cpu(), Free::cpu);
       case MEMORY -> shortage(obstacle, those, need.memory(), Free::memory);
       case GPU -> shortage(obstacle, those, need.gpu().totalMilli(), Free::largestGpuMilli);
-      case ATTRIBUTE ->
-          naming(obstacle, those, those.stream().flatMap(each -> each.lacks(need).stream()));
+      case ATTRIBUTE -> naming(obstacle, those, lacks(those, need));
       case PORTS -> naming(obstacle, those, takenPorts(those, need));
       case MEMBER_OF -> naming(obstacle, those, failedQueries(those, rules));
       case INACTIVE ->
@@ -70,6 +70,26 @@ public record Rejection(
 
   private static Rejection naming(Obstacle obstacle, List<Instance> those, Stream<String> names) {
     return new Rejection(obstacle, those.size(), 0, 0, names.distinct().limit(NAMES_MAX).toList());
+  }
+
+  /** A missing GPU model comes with those that exist, as its exact name is hard to guess. */
+  private static Stream<String> lacks(List<Instance> those, Need need) {
+    return those.stream()
+        .flatMap(each -> each.lacks(need).stream())
+        .distinct()
+        .map(name -> name.startsWith(Gpu.MODEL + "=") ? name + models(those) : name);
+  }
+
+  private static String models(List<Instance> those) {
+    List<String> known =
+        those.stream()
+            .map(Instance::gpuModel)
+            .filter(model -> !model.isEmpty())
+            .distinct()
+            .sorted()
+            .limit(NAMES_MAX)
+            .toList();
+    return known.isEmpty() ? "" : " (known models: %s)".formatted(String.join(", ", known));
   }
 
   private static Stream<String> takenPorts(List<Instance> those, Need need) {

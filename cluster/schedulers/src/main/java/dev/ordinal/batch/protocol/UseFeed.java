@@ -68,9 +68,10 @@ final class UseFeed {
     if (gpus.size() == tasks.stream().filter(task -> !task.gpuIds().isEmpty()).count()) {
       gpus.stream()
           .reduce(TaskUsage.OfGpus::plus)
-          .ifPresent(all ->
-              use.setGpuMilli(Ints.saturatedCast(all.milli()))
-                  .setGpuMemory(Ints.saturatedCast(all.memory())));
+          .ifPresent(all -> {
+            all.knownMilli().ifPresent(milli -> use.setGpuMilli(Ints.saturatedCast(milli)));
+            use.setGpuMemory(Ints.saturatedCast(all.memory()));
+          });
     }
     return Optional.of(use.build());
   }

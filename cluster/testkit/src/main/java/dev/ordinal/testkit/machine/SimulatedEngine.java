@@ -50,6 +50,7 @@ public final class SimulatedEngine implements ContainerRuntime {
   private final List<String> pulls = new ArrayList<>();
   private final List<Defect> defects = new ArrayList<>();
   private final List<String> brokenGpus = new ArrayList<>();
+  private final SimulatedGpus gpus = new SimulatedGpus(this);
   private boolean isShuttingDown;
 
   /** Completes when a defect ends. */
@@ -82,6 +83,7 @@ public final class SimulatedEngine implements ContainerRuntime {
   public enum Defect {
     FAILS_PULLS,
     FAILS_STARTS,
+    HANGS_IN_GPU_CHECKS,
     HANGS_IN_STARTS,
     IGNORES_SIGNALS,
     IS_DOWN,
@@ -102,6 +104,10 @@ public final class SimulatedEngine implements ContainerRuntime {
   public Runnable breakGpu(String id) {
     brokenGpus.add(id);
     return () -> brokenGpus.remove(id);
+  }
+
+  public SimulatedGpus gpus() {
+    return gpus;
   }
 
   @Override
@@ -295,6 +301,7 @@ public final class SimulatedEngine implements ContainerRuntime {
           new SimulatedContainer(SimulatedEngine.this, task, container, start, own);
       containers.computeIfAbsent(task.arn(), _ -> new TreeMap<>()).put(container.name(), run);
       run.begin();
+      gpus.strike(run);
       return run;
     }
 

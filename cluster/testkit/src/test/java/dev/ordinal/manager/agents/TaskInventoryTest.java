@@ -21,7 +21,7 @@ class TaskInventoryTest {
 
   private List<String> unknown(String... leftovers) {
     return TaskInventory.of(
-            new AgentStatus(null, List.of(), List.of(leftovers), List.of()),
+            new AgentStatus(null, List.of(), List.of(leftovers), List.of(), Map.of()),
             new AgentSession.Name("other", "instance"),
             cluster.catalog(),
             new Moment(0))

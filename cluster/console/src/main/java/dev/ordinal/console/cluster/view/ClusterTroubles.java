@@ -36,9 +36,9 @@ public final class ClusterTroubles {
       found.add(
           new Trouble(
               Trouble.Severity.WARNING,
-              "Tasks fail to start on %d of %d instances of %s"
+              "%d of %d instances of %s have a quarantine"
                   .formatted(fleet.quarantined(), fleet.instances(), cluster),
-              "They or their GPUs are in quarantine. `ordinal cluster instances` shows the errors.",
+              "They or their GPUs get no tasks. `ordinal cluster instances` shows the errors.",
               "/cluster?cluster=" + cluster));
     }
     services.stream()

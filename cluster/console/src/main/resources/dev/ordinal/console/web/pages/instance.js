@@ -22,6 +22,10 @@ function action(page, { id, state, draining }) {
     h(Action, { key: request.action, name: draining ? 'Activate' : 'Drain', request, isDangerous: !draining, page }));
 }
 
+function gpuMemory({ 'ecs.ordinal.gpu-memory': mib }) {
+  return mib && `${mib} MiB each`;
+}
+
 function fitNotice(definition, obstacle) {
   return obstacle ? notice('warn', `${definition} does not fit here`, obstacle) : notice('good', `${definition} fits here`);
 }
@@ -40,13 +44,14 @@ export function InstancePanel({ page, hasFit }) {
       button({ class: 'quiet square', 'aria-label': 'Close', onClick: close }, icon('close'))),
     loaded(view, ({ tile, draining, attributes, gpus, tasks, obstacle, quarantines }) => [
       action(page, { ...tile, draining }),
-      quarantines.map((text) => notice('warn', 'Tasks fail to start here', text)),
+      quarantines.map((text) => notice('warn', 'Quarantine', text)),
       hasFit && fitNotice(definition, obstacle),
       [['CPU', 'cpu'], ['Memory', 'memory'], ['GPU', 'gpu']].filter(([, resource]) => tile[resource].total > 0)
         .map(([name, resource]) => meter(name, share(tile[resource]), USES[resource](tile[resource]))),
       gpus.length > 1 && details(summary('Each GPU'),
         div({ class: 'stack' }, gpus.map((gpu) => meter(gpu.id, 1 - gpu.freeMilli / 1000)))),
-      facts([['GPU model', attributes['ordinal.gpu-model']], ['Zone', tile.zone], ['Type', tile.type], ['ID', tile.id !== tile.name && tile.id]]),
+      facts([['GPU model', attributes['ordinal.gpu-model']], ['GPU memory', gpuMemory(attributes)],
+        ['Zone', tile.zone], ['Type', tile.type], ['ID', tile.id !== tile.name && tile.id]]),
       h3(counted(tile.tasks, 'task')),
       tile.tasks > 0 && div({ class: 'bleed' },
         table('Tasks of the instance', TASKS, tasks.items),

@@ -36,7 +36,7 @@ export function useTaskUse(cluster, tasks, at) {
     const now = !at && task.state === 'RUNNING' && samples.find((each) => each.task === task.id);
     const used = task.used ?? {};
     return now
-      ? { cpu: now.cpu, memory: Math.ceil(now.memoryBytes / 2 ** 20), gpuMilli: now.gpu?.milli, gpuMemory: now.gpu?.memory }
+      ? { cpu: now.cpu, memory: Math.ceil(now.memoryBytes / 2 ** 20), gpuMilli: now.gpu?.lacksLoad ? undefined : now.gpu?.milli, gpuMemory: now.gpu?.memory }
       : { cpu: used.peakCpu, memory: used.peakMemory, gpuMilli: used.meanGpuMilli, gpuMemory: used.peakGpuMemory };
   };
 }

@@ -1,4 +1,4 @@
-package dev.ordinal.agent;
+package dev.ordinal.agent.gpu;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,9 +11,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class GpuOfferTest {
   private static final GpuInventory FOUND =
-      GpuInventory.parse(
-          "0, GPU-aa, Tesla T4\n1, GPU-bb, Tesla T4\n2, GPU-cc, NVIDIA TITAN X (Pascal)\n");
-  private static final GpuInventory NONE = GpuInventory.parse("No devices were found");
+      new FakeSmi(3)
+          .with(0, "uuid", "GPU-aa")
+          .with(1, "uuid", "GPU-bb")
+          .with(2, "uuid", "GPU-cc")
+          .with(2, "name", "NVIDIA TITAN X (Pascal)")
+          .survey();
+  private static final GpuInventory NONE =
+      new FakeSmi(0).failing(6, "No devices were found").survey();
 
   private static GpuOffer offer(String asked, GpuInventory found, String... before) {
     List<String> ids = List.of(asked.split(",", -1));
@@ -30,7 +35,6 @@ class GpuOfferTest {
   @Test
   void mixedOrUnknownGpusHaveNoModel() {
     assertThat(FOUND.model(List.of("1", "2"))).isEmpty();
-    assertThat(FOUND.model(List.of("1", "GPU-x"))).isEmpty();
     assertThat(NONE.model(List.of("0"))).isEmpty();
   }
 
@@ -43,12 +47,28 @@ class GpuOfferTest {
 
   @Test
   void idsStayAsTheyAreWritten() {
-    assertThat(offer("0,GPU-b,MIG-x", FOUND))
-        .isEqualTo(new GpuOffer(List.of("0", "GPU-b", "MIG-x"), Optional.empty()));
+    assertThat(offer("0,GPU-b", FOUND))
+        .isEqualTo(new GpuOffer(List.of("0", "GPU-b"), Optional.empty()));
+  }
+
+  @Test
+  void allMeansThePartsOfAGpuInMigMode() {
+    assertThat(offer("all", new FakeSmi(2).split().survey(), "GPU-a0", "0:1").ids())
+        .containsExactly("GPU-a1", "MIG-m0", "0:1");
+  }
+
+  @Test
+  void aLostGpuKeepsItsIdUnlessTheDriverIsContentWithoutIt() {
+    GpuInventory troubled = new FakeSmi(1).failing(15, "").survey();
+    assertThat(offer("all", troubled, "GPU-a0", "GPU-a1").ids())
+        .containsExactly("GPU-a0", "GPU-a1");
+    assertThat(offer("0,1", troubled, "0", "1").ids()).containsExactly("0", "1");
+    assertThat(offer("all", new FakeSmi(1).survey(), "GPU-a0", "GPU-a1").ids())
+        .containsExactly("GPU-a0");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"4", "GPU-", "0,0", "0,GPU-aa", "all,0", "0,,1"})
+  @ValueSource(strings = {"4", "MIG-x", "GPU-", "0,0", "0,GPU-aa", "all,0", "0,,1"})
   void aWrongListIsRefused(String asked) {
     assertThatThrownBy(() -> offer(asked, FOUND))
         .isInstanceOf(IllegalArgumentException.class)
