@@ -200,8 +200,7 @@ public final class DockerRuntime implements ContainerRuntime {
     return known;
   }
 
-  @Override
-  public boolean hasGpus() {
+  boolean hasGpus() {
     return hasGpus;
   }
 
