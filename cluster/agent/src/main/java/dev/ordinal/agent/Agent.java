@@ -162,7 +162,7 @@ public final class Agent implements AutoCloseable {
   public void start() {
     runtime.offer(machine.cpu());
     fencing.resume();
-    runtime.directory().ifPresent(directory -> directory.start(identity::read));
+    runtime.follower().ifPresent(directory -> directory.start(identity::read));
     runtime.hostCheck().ifPresent(check -> spawn(() -> check.run(metadata::portAt)));
     spawn(reports::run);
     if (runtime.hasGpus()) {
@@ -299,13 +299,13 @@ public final class Agent implements AutoCloseable {
               readiness.heard(heartbeat);
               orderlyStop.heard(heartbeat);
             },
-            update -> runtime.directory().ifPresent(directory -> directory.take(update)));
+            update -> runtime.follower().ifPresent(directory -> directory.take(update)));
     try (ManagerSocket socket = new ManagerSocket(manager, uri, handlers, services)) {
       onOpen.run();
       connection = socket;
       readiness.connected();
       status.sendTo(socket::send);
-      runtime.directory().ifPresent(directory -> directory.sendTo(socket::send));
+      runtime.follower().ifPresent(directory -> directory.sendTo(socket::send));
       reconnectIfShrinkable(); // A task may have ended while there was no connection to close.
       leave(asked, socket.awaitEnd());
       if (socket.wasAdmitted()) {
@@ -324,7 +324,7 @@ public final class Agent implements AutoCloseable {
         .addKeyValue("cause", cause)
         .log("the connection to a manager is lost");
     status.sendTo(_ -> {});
-    runtime.directory().ifPresent(directory -> directory.sendTo(_ -> {}));
+    runtime.follower().ifPresent(directory -> directory.sendTo(_ -> {}));
     manager.leave(lost);
   }
 

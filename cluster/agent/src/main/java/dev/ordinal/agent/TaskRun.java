@@ -30,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -48,6 +49,9 @@ final class TaskRun {
   /** A trial that begins then has its result before {@link #START_MAX}. */
   private static final Duration SLOW_START = Duration.ofSeconds(100);
 
+  /** A start gets this long to end by itself after its task was told to stop. */
+  private static final Duration LAST_START = Duration.ofSeconds(20);
+
   private final Host host;
   private final PayloadMessage.OfTask task;
   private final TaskSandbox sandbox;
@@ -58,8 +62,10 @@ final class TaskRun {
   private final StartTrials trials;
   private final Function<String, Optional<LifeEvent.CutOff>> fence;
 
-  /** Completes when no container may start any more. */
-  private final CompletableFuture<Boolean> canceled = new CompletableFuture<>();
+  /** Completes with the cause when no container may start any more. */
+  private final CompletableFuture<String> canceled = new CompletableFuture<>();
+
+  private final AtomicInteger starting = new AtomicInteger();
 
   private final Mailbox<LifeEvent> events;
   private final Workers threads;
@@ -225,12 +231,22 @@ final class TaskRun {
         Optional<LifeEvent> event = nextEvent();
         observeFence(); // The watchdog may have caused this exit, while the agent was frozen.
         event.ifPresent(life::observe);
+        if (event.orElse(null) instanceof LifeEvent.StopRequested && starting.get() > 0) {
+          spawn(this::giveUpStarts);
+        }
       }
     } catch (RejectedExecutionException abandoned) {
       throw new InterruptedException("the agent ends");
     } finally {
       ended.complete(true);
       abandon();
+    }
+  }
+
+  /** A start can hang on a dead mount for as long as it is allowed to. */
+  private void giveUpStarts() throws InterruptedException {
+    if (!host.await(ended, LAST_START)) {
+      canceled.complete("its task was stopped first");
     }
   }
 
@@ -274,11 +290,14 @@ final class TaskRun {
   private void perform(LifeAction action) {
     switch (action) {
       case LifeAction.Pull(var name) -> spawn(() -> pull(name));
-      case LifeAction.Start(var name) -> spawn(() -> start(name));
+      case LifeAction.Start(var name) -> {
+        starting.incrementAndGet();
+        spawn(() -> start(name));
+      }
       case LifeAction.Stop(var name) -> spawn(Objects.requireNonNull(started.get(name))::stop);
       case LifeAction.StopWithin(var name, var patience) ->
           spawn(() -> Objects.requireNonNull(started.get(name)).stop(patience));
-      case LifeAction.CancelStart _ -> canceled.complete(true);
+      case LifeAction.CancelStart _ -> canceled.complete("the agent was cut off");
       case LifeAction.Report(var report) -> {
         metadata.note(report);
         outbox.add(report);
@@ -319,9 +338,8 @@ final class TaskRun {
     } catch (TimeoutException hung) {
       sandbox.cancelStart(container(name));
       String why =
-          canceled.isDone()
-              ? "the agent was cut off"
-              : "the engine did not start it within %d minutes".formatted(START_MAX.toMinutes());
+          canceled.getNow(
+              "the engine did not start it within %d minutes".formatted(START_MAX.toMinutes()));
       // The task's own volume may hang, so only a trial convicts the machine.
 
       events.offer(
@@ -332,6 +350,7 @@ final class TaskRun {
       return;
     } finally {
       answered.complete(true);
+      starting.decrementAndGet();
     }
     begin(name, running, false, events::offer);
     follow(name, running, events::offer);
@@ -354,6 +373,7 @@ final class TaskRun {
       String name, RunningContainer running, boolean isAdopted, Consumer<LifeEvent> observer)
       throws InterruptedException {
     started.put(name, running);
+    var _ = running.stuck().thenRun(() -> events.offer(new LifeEvent.Stuck(name)));
     if (meter.watch(name, running, isAdopted)) {
       spawn(meter::run);
     }

@@ -4,6 +4,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.ServiceRecords;
+import dev.ordinal.manager.catalog.VolumeHomes;
 import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Task;
@@ -99,7 +100,7 @@ public final class Workloads {
 
   /**
    * Returns where a preempted task would start again. That is known for the tasks of services, and
-   * of jobs that are no gangs.
+   * of jobs that are no gangs. A task that its volumes hold cannot go elsewhere.
    */
   public Optional<Rules> rulesOfRestart(Task task, TaskDefinition definition) {
     return switch (kind(task)) {
@@ -110,6 +111,7 @@ public final class Workloads {
           services
               .owner(task.group())
               .filter(service -> service.isOfNewest(task))
+              .filter(service -> VolumeHomes.binding(seen, service).isEmpty())
               .map(service ->
                   ServiceDemand.of(service, definition)
                       .rulesWith(FeatureRows.of(seen, service, task.startedBy())));

@@ -8,6 +8,7 @@ import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.network.DeploymentFeatures;
 import dev.ordinal.services.plan.Health;
+import dev.ordinal.services.plan.Homes;
 import dev.ordinal.services.plan.Situation;
 import java.util.HashMap;
 import java.util.Map;
@@ -60,7 +61,8 @@ final class LostInstances {
         new TreeSet<>(),
         _ -> false,
         false,
-        DeploymentFeatures.NONE);
+        DeploymentFeatures.NONE,
+        Homes.NONE);
   }
 
   private static boolean isImpaired(InstanceRoster roster, String id) {

@@ -44,7 +44,7 @@ record Notice(EventSubject subject, String text) {
             action.text() + EcsWords.sentence(closest) + " " + WaitWords.line(none));
   }
 
-  /** For a task that a ceiling refuses. */
+  /** For a task that a ceiling refuses, or that lacks its storage. */
   static Notice refused(WaitReason reason) {
     String why = WaitWords.line(reason);
     return new Notice(

@@ -1,5 +1,6 @@
 package dev.ordinal.services;
 
+import com.google.common.collect.Sets;
 import dev.ordinal.engine.Engine;
 import dev.ordinal.engine.quota.QuotaCheck;
 import dev.ordinal.kit.Reconciler;
@@ -8,6 +9,7 @@ import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.FeatureRows;
+import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.Touched;
@@ -36,6 +38,7 @@ import dev.ordinal.services.plan.Traffic;
 import dev.ordinal.services.plan.ZoneBalance;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -92,12 +95,21 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
       services.add(ORPHANS);
     }
     change.groups().forEach(group -> addOwner(group.cluster(), group.name(), services));
-    for (Name instance : change.instances()) {
+    for (Name instance : Sets.union(change.instances(), reporters(change))) {
       seen.instanceState(instance.cluster(), instance.name()).stream()
           .flatMap(state -> state.tasks().stream())
           .forEach(task -> addOwner(instance.cluster(), task.group(), services));
     }
     return services;
+  }
+
+  /** The instances whose agents have sent another report about their mounts. */
+  private static Set<Name> reporters(Touched change) {
+    Set<Name> instances = new LinkedHashSet<>();
+    change.others().stream()
+        .filter(FeatureRows.REPORTS.range()::contains)
+        .forEach(key -> instances.add(new Name(Keys.parts(key).get(2), Keys.last(key))));
+    return instances;
   }
 
   /** RunTask accepts any group, also one that no service can have. */
@@ -143,14 +155,18 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
     private final ServiceEvents events;
     private final ServiceSteps steps;
     private final Traffic traffic;
+    private final ServiceStorage storage;
 
     private Pass(TaskFacts facts, Service service, List<Task> own, Situation situation) {
       this.facts = facts;
       this.seen = facts.seen();
       this.managed = ServiceRecords.joined(seen, service);
-      this.own = own;
+      this.storage = new ServiceStorage(seen, service, own);
+      this.own = storage.tasks();
       this.situation =
-          situation.with(FeatureRows.of(seen, service, managed.revision().id()).inForce(managed));
+          situation
+              .with(storage.homes())
+              .with(FeatureRows.of(seen, service, managed.revision().id()).inForce(managed));
       this.events = new ServiceEvents(store, clock, managed);
       this.steps = new ServiceSteps(events);
       this.traffic =
@@ -173,6 +189,8 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
         steps.settle(own, plan);
         return next;
       } else if (updateDetails() || new ImagePins(store, seen, service).update(own, facts.now())) {
+        return Revisit.NEXT;
+      } else if (storage.updateHomes(served, situation, events)) {
         return Revisit.NEXT;
       }
       ServiceDemand demand = ServiceRecords.demand(seen, service);
@@ -205,9 +223,11 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
       if (!explain(waits, targets) && next != Revisit.NEXT) {
         next = Revisit.SOON;
       }
-      monitor
-          .complete(managed, plan)
-          .ifPresentOrElse(steps::complete, () -> steps.settle(own, plan));
+      if (!storage.awaitsMount() || plan.state() != ServicePlan.State.STEADY) {
+        monitor
+            .complete(managed, plan)
+            .ifPresentOrElse(steps::complete, () -> steps.settle(own, plan));
+      }
       return next;
     }
 
@@ -240,6 +260,11 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
 
     /** Reports and records why the service waits. Returns whether the record is up to date. */
     private boolean explain(ServiceWaits waits, TargetPlan targets) {
+      Optional<WaitReason> ofStorage = storage.waitReason(waits.tasks(), situation);
+      if (ofStorage.isPresent()) {
+        events.tellOnce(Notice.refused(ofStorage.get()));
+        return steps.record(ofStorage.get());
+      }
       Optional<WaitReason> refusal =
           refusal(waits.demand()).filter(_ -> !waits.plan().starts().isEmpty());
       if (refusal.isPresent()) {
@@ -286,11 +311,12 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
       }
       List<TargetPlan.Stop> stops = new ArrayList<>(targets.stops());
       stops.addAll(traffic.failed(new TargetChanges(events, ports).apply(targets)));
+      stops.replaceAll(storage::explained);
       steps.stop(stops, facts::isProtected);
       tasks.claim(seen, managed, plan.starts());
       if (isWorkLeft) {
         return Revisit.NEXT;
-      } else if (!isSettled(plan, targets) || awaitsRoomInZone()) {
+      } else if (!isSettled(plan, targets) || awaitsRoomInZone() || storage.awaitsMount()) {
         return Revisit.SOON;
       }
       return managed.service().isDaemon() || situation.features().rebalances()
@@ -303,6 +329,7 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
       return managed.service().isActive()
           && !managed.service().isDaemon()
           && situation.features().rebalances()
+          && !situation.homes().bind(managed.service())
           && new ZoneBalance(ServiceRecords.demand(seen, managed.service()), situation)
               .isUneven(own);
     }

@@ -68,6 +68,7 @@ public record ServiceTasks(Engine engine, InstantSource clock, ServicePreemption
                   .map(id -> new NewTask(tasks, id, where));
           case Starts.OneOnEach(_, List<String> instances) ->
               instances.stream()
+                  .filter(instance -> takesTasks(seen, service, instance))
                   .filter(instance -> shares.has(service.serviceArn() + instance))
                   .map(instance ->
                       new NewTask(
@@ -98,6 +99,14 @@ public record ServiceTasks(Engine engine, InstantSource clock, ServicePreemption
         .map(each -> each.item().name())
         .filter(id -> engine.store().latest().hasTask(service.clusterName(), id))
         .toList();
+  }
+
+  /** An instance that has returned since {@code seen} may still run the task that seems missing. */
+  private static boolean takesTasks(Catalog seen, Service service, String instance) {
+    return seen.fleet(service.clusterName())
+        .instance(instance)
+        .filter(each -> each.takesTasks() && each.isAgentConnected())
+        .isPresent();
   }
 
   private static Predicate<Catalog> isWanted(Catalog seen, ManagedService managed) {

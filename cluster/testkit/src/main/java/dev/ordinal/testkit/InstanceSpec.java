@@ -2,7 +2,9 @@ package dev.ordinal.testkit;
 
 import dev.ordinal.agent.Agent;
 import dev.ordinal.manager.model.Attribute;
+import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.scheduler.chain.Gpu;
+import dev.ordinal.testkit.machine.SimulatedMounts;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -60,6 +62,12 @@ public final class InstanceSpec {
     SortedMap<String, String> more = new TreeMap<>(attributes);
     more.put(attribute, value);
     return new InstanceSpec(cpu, memory, gpus, more, name);
+  }
+
+  /** Mounts a shared file system on it, and adds that to the cluster. */
+  public InstanceSpec withFileSystem(String id) {
+    return withAttribute(Capabilities.DIRECTORY, "true")
+        .withAttribute(SimulatedMounts.MOUNTED + id, "true");
   }
 
   /** Sets the number of its GPUs. Their IDs count from 0. */

@@ -2,13 +2,16 @@ package dev.ordinal.testkit;
 
 import dev.ordinal.agent.Agent;
 import dev.ordinal.agent.Identity;
+import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.network.FileSource;
 import dev.ordinal.testkit.judge.Judge;
 import dev.ordinal.testkit.loop.EventLoop;
 import dev.ordinal.testkit.machine.ContainerEvent;
 import dev.ordinal.testkit.machine.Script;
 import dev.ordinal.testkit.machine.SimulatedContainer;
 import dev.ordinal.testkit.machine.SimulatedEngine;
+import dev.ordinal.testkit.machine.SimulatedMounts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -59,6 +62,7 @@ final class Machines {
     List<SimulatedInstance> added = new ArrayList<>();
     for (InstanceSpec spec : specs) {
       String name = spec.name().orElse("instance-" + (all.size() + 1));
+      SimulatedMounts.fileSystemsOf(spec.machine(cluster.name())).forEach(this::addFileSystem);
       added.add(start(name, spec.machine(cluster.name()), new Identity(Optional.empty())));
     }
     for (SimulatedInstance each : added) {
@@ -71,6 +75,17 @@ final class Machines {
           JOINING_MAX);
     }
     return List.copyOf(added);
+  }
+
+  private void addFileSystem(String id) {
+    String name = cluster.name();
+    cluster
+        .store()
+        .update(draft ->
+            draft.put(
+                FeatureRows.CLUSTERS,
+                name,
+                FeatureRows.of(draft, name).with(id, FileSource.mounted("/mnt/" + id))));
   }
 
   SimulatedInstance addClone(SimulatedInstance original) {

@@ -43,6 +43,7 @@ public final class SimulatedInstance {
 
   private SimulatedProcess startAgent() {
     SimulatedProcess own = loop.process("the agent of " + name());
+    engine.mounts().serve(own);
     Agent started =
         new Agent(managers.client(uplink, own), engine.machine(), engine, engine.identity());
     var _ =
@@ -209,6 +210,26 @@ public final class SimulatedInstance {
   /** Makes every start of a container hang. The agent gives one up after three minutes. */
   public void hangStarts(Duration duration) {
     fault("hangs in starts", duration, engine.impair(SimulatedEngine.Defect.HANGS_IN_STARTS));
+  }
+
+  /**
+   * Kills its mount of a file system, which is mounted again after this time. The containers that
+   * had the old mount never get it back.
+   *
+   * @throws IllegalArgumentException without {@link InstanceSpec#withFileSystem} of that ID
+   */
+  public void breakMount(String fileSystem, Duration duration) {
+    fault("has a dead mount of " + fileSystem, duration, engine.mounts().kill(fileSystem));
+  }
+
+  /** Silences the server of a file system for it. Containers that use that cannot be killed. */
+  public void hangMount(String fileSystem, Duration duration) {
+    fault("hangs on " + fileSystem, duration, engine.mounts().silence(fileSystem));
+  }
+
+  /** Makes each look at its mount of a file system take {@code delay}. */
+  public void slowMount(String fileSystem, Duration delay, Duration duration) {
+    fault("has a slow mount of " + fileSystem, duration, engine.mounts().slow(fileSystem, delay));
   }
 
   /** Makes containers ignore the signal to stop, so that they run until their stop timeout. */

@@ -1,6 +1,7 @@
 package dev.ordinal.agent.life;
 
 import dev.ordinal.agent.life.ContainerPlan.Until;
+import dev.ordinal.manager.attempt.StuckTasks;
 import dev.ordinal.manager.model.Container.Observed;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.MachineFault;
@@ -42,6 +43,8 @@ final class ContainerLife {
 
   /** Is its reason from its start on, unless its end has one. */
   private @Nullable String warning;
+
+  private boolean isStuck;
 
   ContainerLife(ContainerPlan plan) {
     this.plan = plan;
@@ -105,6 +108,15 @@ final class ContainerLife {
     start = facts;
     exit = null;
     health = Objects.requireNonNullElse(facts.observed().healthStatus(), HealthStatus.UNKNOWN);
+  }
+
+  void stuck() {
+    isStuck = phase != Phase.ENDED;
+  }
+
+  /** Whether the containers that it depends on may stop. */
+  boolean isOutOfTheWay() {
+    return phase == Phase.ENDED || isStuck;
   }
 
   void checked(HealthStatus result) {
@@ -175,7 +187,7 @@ final class ContainerLife {
         name(),
         phase == Phase.ENDED ? TaskStatus.STOPPED : alive,
         end == null ? null : end.code(),
-        reason(end),
+        isStuck && end == null ? StuckTasks.REASON : reason(end),
         start == null ? List.of() : start.bindings(),
         new Observed(seen.runtimeId(), seen.imageDigest(), health, seen.networkInterfaces()));
   }

@@ -49,6 +49,9 @@ public sealed interface LifeEvent {
   /** The container's health check has a result. */
   record Checked(String container, HealthStatus health) implements LifeEvent {}
 
+  /** The container cannot be killed. It may still exit later. */
+  record Stuck(String container) implements LifeEvent {}
+
   /** The container has exited. */
   record Exited(String container, ContainerExit exit) implements LifeEvent {}
 }

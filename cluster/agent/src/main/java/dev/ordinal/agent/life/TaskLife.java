@@ -72,6 +72,7 @@ public final class TaskLife {
       case LifeEvent.Failed(var name, var reason, var fault) ->
           container(name).failed(reason, fault);
       case LifeEvent.Checked(var name, var health) -> container(name).checked(health);
+      case LifeEvent.Stuck(var name) -> container(name).stuck();
       case LifeEvent.Exited(var name, var exit) -> container(name).exited(exit);
     }
   }
@@ -221,7 +222,7 @@ public final class TaskLife {
       switch (container.phase()) {
         case NEW, PULLING, WAITING, EXITED -> container.enter(Phase.ENDED);
         case RUNNING -> {
-          if (dependants(container).allMatch(other -> other.is(Phase.ENDED))) {
+          if (dependants(container).allMatch(ContainerLife::isOutOfTheWay)) {
             container.enter(Phase.STOPPING);
             actions.add(new LifeAction.Stop(container.name()));
           }

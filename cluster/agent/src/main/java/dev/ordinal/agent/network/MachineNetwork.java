@@ -9,7 +9,6 @@ import dev.ordinal.manager.network.Provisions;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -125,9 +124,8 @@ public final class MachineNetwork implements AutoCloseable {
     return Optional.ofNullable(membership).flatMap(Membership::resolver);
   }
 
-  /** Returns the machine's report, with what others know about its mounts. */
-  public MachineReport report(List<String> mounts, SortedMap<String, String> failedMounts) {
-    return new MachineReport(joined, problem, brokenPaths(), mounts, failedMounts);
+  public MachineReport report() {
+    return MachineReport.ofNetwork(joined, problem, brokenPaths());
   }
 
   private SortedMap<String, PathFault> brokenPaths() {

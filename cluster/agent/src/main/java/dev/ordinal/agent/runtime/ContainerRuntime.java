@@ -66,6 +66,11 @@ public interface ContainerRuntime extends AutoCloseable {
     return Optional.empty();
   }
 
+  /** What takes the cluster's directory; empty: the agent asks for none. */
+  default Optional<Follower> follower() {
+    return directory().map(Follower.class::cast);
+  }
+
   /** Returns the place where {@code task} runs. This call creates nothing on the machine. */
   TaskSandbox sandbox(PayloadMessage.OfTask task);
 

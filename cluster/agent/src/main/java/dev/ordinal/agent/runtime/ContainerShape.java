@@ -67,7 +67,7 @@ record ContainerShape(
     return (sharesNetwork(task) && !hasLoneUser(task))
         || OF_TASK.equals(task.pidMode())
         || OF_TASK.equals(task.ipcMode())
-        || !new DockerVolumes(task).bindsOfPause().isEmpty();
+        || new DockerVolumes(task).needPause();
   }
 
   /**
@@ -217,7 +217,7 @@ record ContainerShape(
     request.putArray("Entrypoint").add(PauseImage.PROGRAM);
     EcsLabels.of(task, PAUSE).forEach(request.putObject("Labels")::put);
     ObjectNode host = request.putObject("HostConfig").put("ReadonlyRootfs", true);
-    new DockerVolumes(task).bindsOfPause().forEach(host.putArray("Binds")::add);
+    new DockerVolumes(task).mountInPause(host);
     host.putArray("CapDrop").add("ALL");
     host.putObject("LogConfig").put("Type", "none");
     // As process 1 of the task it inherits orphans, which Docker's init reaps.

@@ -8,12 +8,14 @@ import dev.ordinal.common.Host;
 import dev.ordinal.common.Mailbox;
 import dev.ordinal.manager.network.Directory;
 import dev.ordinal.manager.network.MachineReport;
+import dev.ordinal.manager.network.MountDetails;
 import dev.ordinal.manager.network.Provisions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -23,7 +25,7 @@ import java.util.function.Supplier;
  * Holds the agent's copy of its cluster's directory. Its thread keeps the machine's network, checks
  * the file systems, and reports on both. It goes on without a manager.
  */
-public final class DirectoryFollower implements AutoCloseable {
+public final class DirectoryFollower implements Follower, AutoCloseable {
   /** The time between two looks for damage, such as a flushed firewall. */
   private static final Duration AUDIT_PAUSE = Duration.ofSeconds(3);
 
@@ -38,6 +40,7 @@ public final class DirectoryFollower implements AutoCloseable {
   private final Mailbox<Boolean> wakes = new Mailbox<>(Host.system(), 1);
   private final Path folder;
   private final MachineNetwork network;
+  private final DockerMounts sources;
   private final MountChecks mounts;
   private final HostsFiles hostsFiles = new HostsFiles();
   private final CountDownLatch networkSetUp = new CountDownLatch(1);
@@ -57,22 +60,24 @@ public final class DirectoryFollower implements AutoCloseable {
   DirectoryFollower(DockerRuntime runtime, Path folder) {
     this.folder = folder;
     this.network = new MachineNetwork(new DockerNetworkHost(runtime), folder);
-    this.mounts = new MountChecks(runtime, () -> wakes.offer(true));
+    this.sources = new DockerMounts(runtime, folder);
+    this.mounts = new MountChecks(Host.system(), sources, () -> wakes.offer(true));
   }
 
-  /** Starts with the last agent's copy. {@code instance} returns the ARN, once there is one. */
+  /** Starts with the last agent's copy. */
+  @Override
   public void start(Supplier<Optional<String>> instance) {
     directory = new DirectoryFile(folder).read();
     thread = Optional.of(Thread.ofPlatform().daemon().name("directory").start(() -> run(instance)));
   }
 
-  /** Takes a message of the manager. */
+  @Override
   public synchronized void take(Directory.Update update) {
     directory = Optional.of(directory.orElse(Directory.EMPTY).after(update));
     wakes.offer(true);
   }
 
-  /** Reports to a new connection. The first report asks the manager for the directory. */
+  @Override
   public synchronized void sendTo(Consumer<MachineReport> connection) {
     manager = connection;
     report.ifPresent(connection);
@@ -95,7 +100,7 @@ public final class DirectoryFollower implements AutoCloseable {
           hostsFiles.follow(known);
           noteSetUp(known);
         }
-        note(network.report(mounts.passed(), mounts.failed()));
+        note(mounts.addTo(network.report().with(List.of(), hidden(), MountDetails.NONE)));
         waiting.forEach(CountDownLatch::countDown);
         Thread.sleep(GATHERING);
         Boolean _ = wakes.poll(Duration.ofNanos(Math.max(1, auditNanos - System.nanoTime())));
@@ -103,6 +108,19 @@ public final class DirectoryFollower implements AutoCloseable {
     } catch (InterruptedException closed) {
       // The agent ends.
     }
+  }
+
+  private SortedMap<String, String> hidden() {
+    return sources.hiddenBy(
+        directory.orElse(Directory.EMPTY).settings().features().fileSystems().keySet());
+  }
+
+  DockerMounts sources() {
+    return sources;
+  }
+
+  MountChecks mounts() {
+    return mounts;
   }
 
   private void noteSetUp(Directory known) {

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,10 @@ final class DockerContainer implements RunningContainer {
   private final Supplier<Thread> copier;
   private final DockerEnding ending;
   private final boolean hasPause;
+  private final MountChecks checks;
+  private final List<MountChecks.Mount> mounts;
+  private final Insistence.Excuse excuse;
+  private final CompletableFuture<Boolean> stuck = new CompletableFuture<>();
   private volatile boolean isStopped;
   private volatile String howVanished = "it was removed from Docker";
   private volatile boolean hasEnded;
@@ -60,6 +65,9 @@ final class DockerContainer implements RunningContainer {
     this.patience = settings.stopTimeout(runtime.patience());
     this.id = described.path("Id").asString();
     this.first = described.path("State");
+    this.excuse = runtime.excuse();
+    this.checks = runtime.directory().orElseThrow().mounts();
+    this.mounts = runtime.directory().orElseThrow().sources().of(settings, described);
     this.ending =
         new DockerEnding(
             runtime,
@@ -119,7 +127,24 @@ final class DockerContainer implements RunningContainer {
   }
 
   @Override
+  public CompletableFuture<Boolean> stuck() {
+    return stuck;
+  }
+
+  @Override
   public ContainerExit awaitExit(Consumer<HealthStatus> health) throws InterruptedException {
+    try (MountChecks.Watch watch = checks.watch(settings.task(), mounts)) {
+      ContainerExit exit = awaitEnd(health);
+      // The mounts of now say nothing about an exit that an earlier agent has missed.
+      return hasExited() && isLongAgo() ? exit : watch.judge(exit);
+    }
+  }
+
+  private boolean isLongAgo() {
+    return time(first, "FinishedAt").plus(engine.callMax()).isBefore(Instant.now());
+  }
+
+  private ContainerExit awaitEnd(Consumer<HealthStatus> health) throws InterruptedException {
     Thread copying = copier.get();
     Optional<JsonNode> state = Optional.of(first);
     while (state.filter(DockerContainer::isRunning).isPresent()) {
@@ -306,8 +331,16 @@ final class DockerContainer implements RunningContainer {
     isStopped = true;
     // A container that may still run must not be reported as stopped, so the kill is not given up.
     if (!stopGracefully(timeout)) {
-      boolean _ = engine.insist(() -> end("kill", Duration.ZERO));
+      boolean _ = engine.insist(() -> end("kill", Duration.ZERO), this::isStuckAlone);
     }
+  }
+
+  private boolean isStuckAlone() throws InterruptedException {
+    boolean isAlone = excuse.holds();
+    if (isAlone) {
+      stuck.complete(true);
+    }
+    return isAlone;
   }
 
   private boolean mayRun() throws InterruptedException {

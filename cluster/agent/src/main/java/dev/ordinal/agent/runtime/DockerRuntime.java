@@ -44,6 +44,7 @@ public final class DockerRuntime implements ContainerRuntime {
   private final OutputStore output;
   private final Path folder;
   private final boolean hasGpus;
+  private final TrialExcuse excuse = new TrialExcuse(this);
   private final HostCheck check = new HostCheck(this);
   private final OpenFiles openFiles = new OpenFiles(() -> OpenFiles.ofTrial(this));
 
@@ -315,6 +316,11 @@ public final class DockerRuntime implements ContainerRuntime {
 
   Engine engine() {
     return engine;
+  }
+
+  /** Keeps one stuck container from impairing the instance. */
+  Insistence.Excuse excuse() {
+    return excuse;
   }
 
   OpenFiles openFiles() {

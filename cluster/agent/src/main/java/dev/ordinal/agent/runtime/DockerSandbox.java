@@ -72,7 +72,11 @@ final class DockerSandbox implements TaskSandbox {
   /** Without the answer, the task can neither start nor be taken over and stopped. */
   private Optional<JsonNode> inspect(PayloadMessage.OfContainer container)
       throws InterruptedException {
-    return engine.inspect(path(task, container.name()) + "/json");
+    return inspect(container.name());
+  }
+
+  private Optional<JsonNode> inspect(String container) throws InterruptedException {
+    return engine.insist(() -> engine.find(path(task, container) + "/json"), runtime.excuse());
   }
 
   private Optional<RunningContainer> started(PayloadMessage.OfContainer container)
@@ -151,6 +155,7 @@ final class DockerSandbox implements TaskSandbox {
           refused.isUnanswered() ? MachineFault.MISMATCH : null);
     }
     hasStarted = true;
+    runtime.directory().orElseThrow().sources().noteStart(task);
     return started(container).orElseThrow(() -> StartFailed.here("it was removed as it started"));
   }
 
@@ -163,8 +168,7 @@ final class DockerSandbox implements TaskSandbox {
   private synchronized Optional<String> tryLike(PayloadMessage.OfContainer container)
       throws StartFailed, InterruptedException {
     boolean isPauseUp =
-        engine
-            .inspect(path(task, ContainerShape.PAUSE) + "/json")
+        inspect(ContainerShape.PAUSE)
             .filter(each -> each.at("/State/Running").asBoolean(false))
             .isPresent();
     Optional<String> parent =
@@ -204,7 +208,8 @@ final class DockerSandbox implements TaskSandbox {
     if (!hasNetwork) {
       var _ = awaitNetwork();
     }
-    volumes.provideFileSystems(runtime);
+    runtime.directory().orElseThrow().sources().require(task);
+    volumes.provideFileSystems(engine);
     ContainerShape shape =
         new ContainerShape(
             task, runtime.networks().provide(task), cgroups.map(each -> each.parent(id)));
@@ -243,8 +248,7 @@ final class DockerSandbox implements TaskSandbox {
       JsonNode _ = engine.post("/containers/create?name=" + name, request);
     } catch (Engine.Refused refused) {
       // The engine may find another fault before it notices that the container exists.
-      if (!refused.is(Engine.CONFLICT)
-          && engine.inspect(path(task, container) + "/json").isEmpty()) {
+      if (!refused.is(Engine.CONFLICT) && inspect(container).isEmpty()) {
         throw new StartFailed(
             "CannotCreateContainerError: " + LogErrors.ofCreate(refused, request, engine));
       }
@@ -323,7 +327,7 @@ final class DockerSandbox implements TaskSandbox {
   public void release() throws InterruptedException {
     if (hasPause) {
       // It holds the task's address, which the last report frees for others.
-      engine.deleteInsistently(path(task, ContainerShape.PAUSE) + "?force=true");
+      engine.deleteInsistently(path(task, ContainerShape.PAUSE) + "?force=true", runtime.excuse());
     }
     DockerRuntime.removeCgroup(task.arn(), cgroups());
     runtime.images().release(task.arn());

@@ -1,6 +1,7 @@
 package dev.ordinal.agent.runtime;
 
 import com.github.dockerjava.transport.DockerHttpClient.Request.Method;
+import dev.ordinal.manager.network.FileSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -22,19 +23,29 @@ record DockerTrial(DockerRuntime runtime) {
     return start(request -> ContainerShape.giveGpus(gpu.stream().toList(), request));
   }
 
-  /** Returns why a container cannot mount this volume; empty: it can. */
-  Optional<String> mount(String volume) throws InterruptedException {
+  /** Returns why a container cannot mount this file system; empty: it can. */
+  Optional<String> mount(FileSource source) throws InterruptedException {
     return start(request ->
-        request
-            .withObjectProperty("HostConfig")
-            .put("NetworkMode", "none")
-            .putArray("Binds")
-            .add(volume + ":/volume:ro"));
+        DockerVolumes.mountInTrial(
+            source, request.withObjectProperty("HostConfig").put("NetworkMode", "none")));
+  }
+
+  /** Returns whether the engine starts, describes, kills and removes a container. */
+  boolean livesAndEnds() throws InterruptedException {
+    Engine engine = runtime.engine();
+    return start(
+            _ -> {},
+            path -> {
+              var _ = engine.find(path + "/json");
+              JsonNode _ = engine.call(Method.POST, path + "/kill");
+              JsonNode _ = engine.call(Method.DELETE, path + "?force=true&v=true");
+            })
+        .isEmpty();
   }
 
   /** Examines the running container of a trial, which is at this path of the engine's API. */
   interface Visit {
-    void to(String path) throws InterruptedException;
+    void to(String path) throws Engine.Refused, InterruptedException;
   }
 
   /** Returns why a container with this addition to its request does not start; empty: it does. */

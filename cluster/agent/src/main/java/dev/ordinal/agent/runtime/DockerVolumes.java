@@ -9,11 +9,10 @@ import dev.ordinal.manager.model.ContainerDefinition.VolumeFrom;
 import dev.ordinal.manager.model.TaskDefinition.Volume.DockerVolume;
 import dev.ordinal.manager.model.TaskDefinition.Volume.EfsVolume;
 import dev.ordinal.manager.network.FileSource;
+import dev.ordinal.manager.placement.LocalVolumes;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import dev.ordinal.manager.protocol.PayloadMessage.OfVolume;
-import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -48,13 +47,14 @@ record DockerVolumes(PayloadMessage.OfTask task) {
   void mount(PayloadMessage.OfContainer container, Map<String, String> folders, ObjectNode host) {
     for (MountPoint mount : container.mountPoints()) {
       String source = folders.getOrDefault(mount.sourceVolume(), source(volume(mount)));
-      host.withArrayProperty("Binds")
-          .add(
-              source
-                  + ":"
-                  + mount.containerPath()
-                  + mode(mount.readOnly())
-                  + (isWholeFileSystem(volume(mount)) ? ",nocopy" : ""));
+      if (fileSource(volume(mount)).isPresent()) {
+        ObjectNode _ =
+            addMount(host, source, String.valueOf(mount.containerPath()))
+                .put("ReadOnly", Boolean.TRUE.equals(mount.readOnly()));
+      } else {
+        host.withArrayProperty("Binds")
+            .add(source + ":" + mount.containerPath() + mode(mount.readOnly()));
+      }
     }
     for (VolumeFrom from : container.volumesFrom()) {
       host.withArrayProperty("VolumesFrom")
@@ -62,28 +62,61 @@ record DockerVolumes(PayloadMessage.OfTask task) {
     }
   }
 
-  /** Docker would fill such a volume from the image while it is empty. */
-  private boolean isWholeFileSystem(OfVolume volume) {
-    EfsVolume efs = volume.efsVolumeConfiguration();
-    return efs != null
-        && folder(volume).isEmpty()
-        && task.provisions().fileSystems().containsKey(efs.fileSystemId());
+  /** Docker neither creates the missing path of such a mount, nor fills a volume from the image. */
+  private static ObjectNode addMount(ObjectNode host, String source, String target) {
+    ObjectNode mount = host.withArrayProperty("Mounts").addObject();
+    mount.put("Source", source).put("Target", target);
+    if (LocalVolumes.isPath(source)) {
+      return mount.put("Type", "bind");
+    }
+    mount.putObject("VolumeOptions").put("NoCopy", true);
+    return mount.put("Type", "volume");
+  }
+
+  /** Gives a trial container a mount of a file system, which ends with that container. */
+  static void mountInTrial(FileSource source, ObjectNode host) {
+    ObjectNode mount = addMount(host, source.server() == null ? source.path() : "", "/volume");
+    if (source.server() != null) {
+      mount
+          .withObject("/VolumeOptions/DriverConfig")
+          .put("Name", LOCAL)
+          .set("Options", nfs(source));
+    }
+  }
+
+  private Optional<FileSource> fileSource(OfVolume volume) {
+    return Optional.ofNullable(volume.efsVolumeConfiguration())
+        .map(efs -> task.provisions().fileSystems().get(efs.fileSystemId()));
   }
 
   private static String mode(@Nullable Boolean readOnly) {
     return Boolean.TRUE.equals(readOnly) ? ":ro" : ":rw";
   }
 
+  /** Whether the task uses only a folder of some file system. */
+  boolean needPause() {
+    return task.volumes().stream().anyMatch(volume -> folder(volume).isPresent());
+  }
+
   /**
-   * The mounts of the pause container: each file system of which the task uses only a folder. That
-   * keeps a remote volume mounted on the host, where the other containers get the folder from.
+   * Gives the pause container each such file system. That keeps a remote volume mounted on the
+   * host, where the other containers get the folder from.
    */
-  List<String> bindsOfPause() {
-    return task.volumes().stream()
+  void mountInPause(ObjectNode host) {
+    Map<String, String> sources = new TreeMap<>();
+    task.volumes().stream()
         .filter(volume -> folder(volume).isPresent())
-        .map(volume -> source(volume) + ":" + IN_PAUSE + source(volume))
-        .distinct()
-        .toList();
+        .forEach(volume -> sources.put(inPause(volume), source(volume)));
+    sources.forEach((target, source) -> addMount(host, source, target));
+  }
+
+  /** It must not change, because an agent takes over the pause containers of the last release. */
+  private String inPause(OfVolume volume) {
+    String id = Objects.requireNonNull(volume.efsVolumeConfiguration()).fileSystemId();
+    return IN_PAUSE
+        + fileSource(volume)
+            .map(source -> "ordinal-%s-%s".formatted(id, source.fingerprint()))
+            .orElse(FileSource.localVolume(id));
   }
 
   /**
@@ -101,65 +134,52 @@ record DockerVolumes(PayloadMessage.OfTask task) {
       }
       Optional<String> folder = folder(volume);
       if (folder.isPresent()) {
-        createFolder(source(volume), folder.get(), engine);
-        JsonNode described =
-            engine.call(Request.Method.GET, "/volumes/" + Engine.escape(source(volume)));
-        folders.put(volume.name(), described.path("Mountpoint").asString() + "/" + folder.get());
+        createFolder(volume, folder.get(), engine);
+        folders.put(volume.name(), onHost(source(volume), engine) + "/" + folder.get());
       }
     }
     return folders;
   }
 
-  /** Creates the volumes of the file systems that have a source. Docker would create empty ones. */
-  void provideFileSystems(DockerRuntime runtime) throws StartFailed, InterruptedException {
+  private static String onHost(String source, Engine engine)
+      throws Engine.Refused, InterruptedException {
+    return LocalVolumes.isPath(source)
+        ? source
+        : engine
+            .call(Request.Method.GET, "/volumes/" + Engine.escape(source))
+            .path("Mountpoint")
+            .asString();
+  }
+
+  /** Creates the volumes of the file systems that Docker mounts. It would create empty ones. */
+  void provideFileSystems(Engine engine) throws StartFailed, InterruptedException {
     for (Map.Entry<String, FileSource> each : task.provisions().fileSystems().entrySet()) {
-      FileSource source = each.getValue();
-      Optional<String> obstacle =
-          source.server() == null && runtime.isHere()
-              ? MountChecks.obstacle(Path.of(source.path()))
-              : Optional.empty();
-      if (obstacle.isPresent()) {
-        throw StartFailed.here(obstacle.get());
+      if (each.getValue().server() == null) {
+        continue;
       }
-      String _ = provide(each.getKey(), source, runtime.engine());
+      String name = nfsVolume(each.getKey());
+      ObjectNode request = JsonMapper.shared().createObjectNode().put("Name", name);
+      try {
+        JsonNode _ =
+            engine.post("/volumes/create", request.set("DriverOpts", nfs(each.getValue())));
+      } catch (Engine.Refused refused) {
+        throw StartFailed.here(
+            "the volume %s cannot be created: %s".formatted(name, refused.getMessage()));
+      }
     }
   }
 
-  /** Creates the volume of a file system unless it exists, and returns its name. */
-  static String provide(String id, FileSource source, Engine engine)
-      throws StartFailed, InterruptedException {
-    String name = name(id, source);
-    ObjectNode request = JsonMapper.shared().createObjectNode().put("Name", name);
-    ObjectNode options = request.putObject("DriverOpts");
-    if (source.server() == null) {
-      options.put("type", "none").put("o", "bind").put("device", source.path());
-    } else {
-      options
-          .put("type", "nfs")
-          .put(
-              "o",
-              "addr="
-                  + source.server()
-                  + (source.options().isEmpty() ? "" : "," + source.options()))
-          .put("device", ":" + source.path());
-    }
-    try {
-      // Docker answers with a volume that exists, whatever its options are.
-      if (!engine.post("/volumes/create", request).path("Options").equals(options)) {
-        throw StartFailed.here("the Docker volume %s is not %s; remove it".formatted(name, source));
-      }
-    } catch (Engine.Refused refused) {
-      throw StartFailed.here(
-          "the volume %s cannot be created: %s".formatted(name, refused.getMessage()));
-    }
-    return name;
+  private String nfsVolume(String id) {
+    return ContainerShape.name(task, "ordinal.nfs-" + id);
   }
 
-  /** Another source gives another name, because Docker cannot change a volume. */
-  private static String name(String id, @Nullable FileSource source) {
-    return source == null
-        ? FileSource.localVolume(id)
-        : "ordinal-%s-%s".formatted(id, source.fingerprint());
+  private static ObjectNode nfs(FileSource source) {
+    String options = source.options().isEmpty() ? "" : "," + source.options();
+    return JsonMapper.shared()
+        .createObjectNode()
+        .put("type", "nfs")
+        .put("o", "addr=" + source.server() + options)
+        .put("device", ":" + source.path());
   }
 
   private static void create(String name, DockerVolume settings, Engine engine)
@@ -216,10 +236,10 @@ record DockerVolumes(PayloadMessage.OfTask task) {
   }
 
   /** Refuses a symbolic link, which another task may have made: it could lead out of the volume. */
-  private void createFolder(String volume, String folder, Engine engine)
+  private void createFolder(OfVolume volume, String folder, Engine engine)
       throws StartFailed, Engine.Refused, InterruptedException {
     String files = DockerSandbox.path(task, ContainerShape.PAUSE) + "/archive?path=";
-    String parent = IN_PAUSE + volume;
+    String parent = inPause(volume);
     for (String name : Splitter.on('/').split(folder)) {
       Optional<JsonNode> found = engine.stat(files + Engine.escape(parent + "/" + name));
       if (found.isEmpty()) {
@@ -230,7 +250,8 @@ record DockerVolumes(PayloadMessage.OfTask task) {
         engine.send(put.build(), _ -> true);
       } else if (!found.get().path("linkTarget").asString("").isEmpty()) {
         throw StartFailed.because(
-            "rootDirectory %s leads through a symbolic link in %s".formatted(folder, volume));
+            "rootDirectory %s leads through a symbolic link in %s"
+                .formatted(folder, volume.name()));
       }
       parent += "/" + name;
     }
@@ -247,11 +268,17 @@ record DockerVolumes(PayloadMessage.OfTask task) {
     return lasting(volume).orElseGet(() -> ContainerShape.name(task, volume.name()));
   }
 
-  /** The path or name of a volume that outlives the task. */
-  private Optional<String> lasting(OfVolume volume) {
+  /**
+   * The path or name of a volume whose data outlives the task. Each task mounts a file system anew:
+   * Docker would give all users of one volume its first mount, even after that has died.
+   */
+  Optional<String> lasting(OfVolume volume) {
     if (volume.efsVolumeConfiguration() != null) {
       String id = volume.efsVolumeConfiguration().fileSystemId();
-      return Optional.of(name(id, task.provisions().fileSystems().get(id)));
+      return Optional.of(
+          fileSource(volume)
+              .map(source -> source.server() == null ? source.path() : nfsVolume(id))
+              .orElse(FileSource.localVolume(id)));
     }
     if (volume.dockerVolumeConfiguration() != null) {
       boolean isShared = volume.dockerVolumeConfiguration().isShared();

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -60,9 +59,7 @@ final class Engine implements AutoCloseable {
   private final DefaultDockerClientConfig config;
   private final DockerHttpClient http;
   private final Duration callMax;
-
-  /** The failure of each question that has been open for too long, by a key of its own. */
-  private final Map<Object, String> overdue = new ConcurrentHashMap<>();
+  private final Insistence insistence;
 
   /** Names the version of the API in each path; null: the engine was not asked yet. */
   private volatile @Nullable String prefix;
@@ -77,6 +74,7 @@ final class Engine implements AutoCloseable {
 
   Engine(DefaultDockerClientConfig config, Duration callMax) {
     this.callMax = callMax;
+    this.insistence = new Insistence(callMax);
     this.config = config;
     this.http =
         new ApacheDockerHttpClient.Builder()
@@ -194,22 +192,12 @@ final class Engine implements AutoCloseable {
 
   /** Asks until it has the answer. After the time of two calls, {@link #check} fails meanwhile. */
   <T> T insist(Question<T> question) throws InterruptedException {
-    Object key = new Object();
-    long dueNanos = System.nanoTime() + 2 * callMax.toNanos();
-    try {
-      while (true) {
-        try {
-          return question.ask();
-        } catch (Refused refused) {
-          if (System.nanoTime() - dueNanos >= 0) {
-            overdue.putIfAbsent(key, failure(refused));
-          }
-          pause(refused);
-        }
-      }
-    } finally {
-      overdue.remove(key);
-    }
+    return insist(question, Insistence.NONE);
+  }
+
+  /** The same for a question about one container, which may be the only one that is stuck. */
+  <T> T insist(Question<T> question, Insistence.Excuse excuse) throws InterruptedException {
+    return insistence.ask(question, excuse);
   }
 
   /**
@@ -277,19 +265,21 @@ final class Engine implements AutoCloseable {
   }
 
   /** Deletes a container, and {@linkplain #insist insists} on the result of the removal. */
-  void deleteInsistently(String path) throws InterruptedException {
+  void deleteInsistently(String path, Insistence.Excuse excuse) throws InterruptedException {
     boolean _ =
-        insist(() -> {
-          try {
-            JsonNode _ = call(Method.DELETE, path);
-          } catch (Refused refused) {
-            if (refused.isUnanswered() || refused.is(CONFLICT)) { // A removal is in progress.
-              throw refused;
-            }
-            warnIfKept(path, refused);
-          }
-          return true;
-        });
+        insist(
+            () -> {
+              try {
+                JsonNode _ = call(Method.DELETE, path);
+              } catch (Refused refused) {
+                if (refused.isUnanswered() || refused.is(CONFLICT)) { // A removal is in progress.
+                  throw refused;
+                }
+                warnIfKept(path, refused);
+              }
+              return true;
+            },
+            excuse);
   }
 
   /** Deletes a container, and waits a short time for a removal that another call has begun. */
@@ -387,7 +377,8 @@ final class Engine implements AutoCloseable {
 
   /** Why the engine cannot work; empty: it can. One that is deadlocked still answers a ping. */
   Optional<String> check() throws InterruptedException {
-    return outage().or(() -> overdue.values().stream().min(Comparator.naturalOrder()));
+    return outage()
+        .or(() -> insistence.overdue().map(this::failure).min(Comparator.naturalOrder()));
   }
 
   /** Why the engine does not list its containers; empty: it does. */

@@ -7,6 +7,7 @@ import dev.ordinal.manager.protocol.ExecRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** One run of a container, from a start to the next exit. */
@@ -43,6 +44,11 @@ public interface RunningContainer {
   /** Empty if its use cannot be measured. */
   default Optional<Gauge> gauge() {
     return Optional.empty();
+  }
+
+  /** Completes if it has long outlived its kill, although the machine works. */
+  default CompletableFuture<Boolean> stuck() {
+    return new CompletableFuture<>();
   }
 
   /** Asks it to end, and kills it after its stop timeout. May block for that long. */

@@ -7,6 +7,7 @@ import dev.ordinal.agent.life.ContainerPlan.Restart;
 import dev.ordinal.agent.life.ContainerPlan.Until;
 import dev.ordinal.agent.life.LifeAction.Start;
 import dev.ordinal.agent.life.LifeAction.Stop;
+import dev.ordinal.manager.attempt.StuckTasks;
 import dev.ordinal.manager.model.Container.Observed;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.MachineFault;
@@ -76,6 +77,16 @@ class TaskLifeTest {
     assertThat(reports.getLast().reason()).isEqualTo("Task failed to start");
     assertThat(reported("app").reason())
         .isEqualTo("DependencyError: needs SUCCESS of container migrate, which exited with code 3");
+  }
+
+  @Test
+  void aContainerThatCannotBeKilledDoesNotKeepItsDependencyRunning() {
+    begin(plan("app", true, new Need("db", Until.START)), plan("db", true));
+    after(started("db"));
+    after(started("app"));
+    assertThat(after(new LifeEvent.StopRequested())).containsExactly(new LifeAction.Stop("app"));
+    assertThat(after(new LifeEvent.Stuck("app"))).containsExactly(new LifeAction.Stop("db"));
+    assertThat(reported("app").reason()).isEqualTo(StuckTasks.REASON);
   }
 
   @Test

@@ -30,7 +30,9 @@ public record Inspector(Catalog catalog, Moment now) {
         .flatMap(active -> new WaitingItems(catalog, active.clusterName(), now).diagnose(name))
         .orElseGet(() -> {
           TaskSelection found = TaskSelection.of(catalog, cluster, name);
-          return new MachineFindings(catalog, found.cluster()).addTo(diagnose(found), found);
+          Diagnosis own =
+              new StorageFindings(catalog, found.cluster()).addTo(diagnose(found), found);
+          return new MachineFindings(catalog, found.cluster()).addTo(own, found);
         });
   }
 

@@ -3,6 +3,7 @@ package dev.ordinal.manager.inspect;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.catalog.MountRows;
 import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.model.Capabilities;
@@ -184,7 +185,7 @@ public record MachineFindings(Catalog catalog, String cluster) {
   }
 
   private MachineReport report(InstanceState machine) {
-    return FeatureRows.report(catalog, cluster, machine.id());
+    return new MountRows(catalog, cluster).report(machine.id());
   }
 
   private String name(String instance) {

@@ -184,6 +184,7 @@ public final class FeatureRows {
       }
       sweepPorts(store, cluster);
     }
+    VolumeHomes.sweep(store);
   }
 
   private static void sweep(ClusterStore store, Shelf<?> shelf, Function<String, Key> owner) {

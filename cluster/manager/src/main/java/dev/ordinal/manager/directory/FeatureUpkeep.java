@@ -5,6 +5,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.catalog.MountRows;
 import dev.ordinal.manager.catalog.PoolRow;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.ContainerInstance;
@@ -106,7 +107,7 @@ public record FeatureUpkeep(ClusterStore store, String cluster) {
             Provided.marked(
                 each,
                 FeatureRows.of(seen, cluster),
-                FeatureRows.report(seen, cluster, id),
+                new MountRows(seen, cluster).report(id),
                 hasMembers))
         .filter(next -> !present.equals(Optional.of(next)));
   }

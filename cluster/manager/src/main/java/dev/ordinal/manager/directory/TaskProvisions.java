@@ -5,6 +5,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.ServiceRecords;
+import dev.ordinal.manager.catalog.VolumeHomes;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Service;
@@ -54,12 +55,17 @@ public record TaskProvisions(ClusterStore store, Task task, TaskDefinition defin
             .orElse(DeploymentFeatures.NONE);
     SortedMap<String, String> digests =
         Maps.transformValues(features.images(), DeploymentFeatures.Pin::digest);
+    List<String> held =
+        service
+            .map(each -> VolumeHomes.expectedOn(seen, each, task.instanceId()))
+            .orElse(List.of());
     TaskLeases leases = new TaskLeases(store);
     ClusterNetwork network =
         "none".equals(definition.networkMode()) ? null : leases.network(task).orElse(null);
     if (network == null) {
       refuseOutsideNetwork(seen, features);
-      return new Provisions(null, null, published(seen, service, false), fileSystems, digests);
+      return new Provisions(
+          null, null, published(seen, service, false), fileSystems, digests, held);
     }
     String address = definition.isAwsvpc() ? leases.address(task, network).orElse(null) : null;
     return new Provisions(
@@ -70,7 +76,8 @@ public record TaskProvisions(ClusterStore store, Task task, TaskDefinition defin
             .orElse(network.plainResolver()),
         published(seen, service, address != null),
         fileSystems,
-        digests);
+        digests,
+        held);
   }
 
   /** A scheduler may be of an older release, or may have decided before the cluster changed. */

@@ -48,6 +48,7 @@ final class ClusterMetrics {
       instances(seen.instanceStates(name), ofCluster);
       ShareMetrics.write(seen, name, ofCluster);
       NetworkMetrics.write(seen, name, ofCluster);
+      StorageMetrics.write(seen, name, ofCluster);
       provisioning(inspector, name, ofCluster);
       new DemandMetrics(inspector, name).write(ofCluster);
       for (Schedule schedule : Schedules.of(seen, name)) {

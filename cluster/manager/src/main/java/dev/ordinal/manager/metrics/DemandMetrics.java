@@ -24,6 +24,7 @@ import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.manager.usage.TaskTotals;
+import dev.ordinal.manager.waiting.StorageWait;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.scheduler.chain.Gpu;
 import dev.ordinal.scheduler.chain.Planner;
@@ -120,7 +121,9 @@ record DemandMetrics(Inspector inspector, String cluster) {
                 1,
                 Overruns.NEVER),
             count,
-            reason instanceof WaitReason.Failing || standing.managed().isHalted()));
+            reason instanceof WaitReason.Failing
+                || StorageWait.of(reason).isPresent()
+                || standing.managed().isHalted()));
   }
 
   private List<String> idleInstances() {

@@ -26,12 +26,14 @@ public final class Timers {
   private final ClusterStore store;
   private final Mailbox<Touched> changes;
   private final AtomicBoolean hasMissedChanges = new AtomicBoolean();
+  private final MountTimers mounts;
   private final TaskTimers tasks;
   private final QuarantineTimers quarantines;
 
   public Timers(ClusterStore store) {
     this.store = store;
     this.changes = new Mailbox<>(store.host(), CHANGES_MAX);
+    this.mounts = new MountTimers(store);
     this.tasks = new TaskTimers(store, this::follow);
     this.quarantines = new QuarantineTimers(store);
     store.watch(change -> {
@@ -47,6 +49,7 @@ public final class Timers {
       follow();
       quarantines.advance();
       tasks.endOverruns();
+      mounts.advance();
     } catch (RuntimeException failure) {
       if (!Thread.currentThread().isInterrupted()) {
         LOG.atWarn().setCause(failure).log("a limit or quarantine is overdue; trying again");

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.diagnosis;
 
+import dev.ordinal.manager.waiting.StorageWait;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.WaitWords;
 import dev.ordinal.scheduler.chain.Obstacle;
@@ -73,7 +74,11 @@ public record Diagnosis(Cause cause, List<String> sentences, @Nullable Output ou
           case WaitReason.NoPlace none -> cause(none);
           case WaitReason.Behind _, WaitReason.Stopping _ -> Cause.NO_ROOM;
           case WaitReason.Failing _ -> Cause.CRASHED;
-          case WaitReason.Invalid _, WaitReason.NeverFits _ -> Cause.CANNOT_START;
+          case WaitReason.Invalid _ ->
+              StorageWait.of(reason)
+                  .map(each -> each == StorageWait.DATA ? Cause.BLOCKED : Cause.UNHEALTHY)
+                  .orElse(Cause.CANNOT_START);
+          case WaitReason.NeverFits _ -> Cause.CANNOT_START;
           case WaitReason.DeploymentLimits _,
               WaitReason.Protected _,
               WaitReason.NoAddress _,

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.model;
 
+import dev.ordinal.common.Internal;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 public final class Tags {
   /** With this tag, a request starts all of its tasks or none. */
   public static final Tag TOGETHER = new Tag("ordinal:together", "true");
+
+  /** A service with the value {@code false} may leave the data of its local volumes behind. */
+  @Internal public static final String STICKY = "ordinal:sticky";
 
   private static final int COUNT_MAX = 50;
   private static final int KEY_LENGTH_MAX = 128;
@@ -58,6 +62,9 @@ public final class Tags {
       checkKey(tag.key());
       checkKnown(tag.key());
       checkText("value", tag.value(), VALUE_LENGTH_MAX);
+      if (tag.key().equals(STICKY) && !List.of("true", "false").contains(tag.value())) {
+        throw EcsException.invalid("The tag %s is true or false, not '%s'.", STICKY, tag.value());
+      }
       if (!keys.add(tag.key())) {
         throw EcsException.invalid("The tag key '%s' is given twice.", tag.key());
       }

@@ -3,6 +3,8 @@ package dev.ordinal.manager.network;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -23,13 +25,13 @@ public record MachineReport(
     @Nullable String problem,
     SortedMap<String, PathFault> brokenPaths,
     List<String> mounts,
-    SortedMap<String, String> failedMounts) {
+    SortedMap<String, String> failedMounts,
+    MountDetails details) {
   public static final String TYPE = "OrdinalMachineReport";
   public static final int PATHS_MAX = 32;
   private static final int TEXT_MAX = 400;
 
-  public static final MachineReport NONE =
-      new MachineReport(null, null, new TreeMap<>(), List.of(), new TreeMap<>());
+  public static final MachineReport NONE = ofNetwork(null, null, new TreeMap<>());
 
   /** Cuts what is too long, because managers store it. */
   public MachineReport {
@@ -41,6 +43,31 @@ public record MachineReport(
         first(
             ClusterFeatures.FILE_SYSTEMS_MAX,
             Maps.transformValues(failedMounts, MachineReport::cut));
+    details = Objects.requireNonNullElse(details, MountDetails.NONE);
+  }
+
+  /** Creates a report about the network alone. */
+  public static MachineReport ofNetwork(
+      @Nullable Cidr subnet, @Nullable String problem, SortedMap<String, PathFault> brokenPaths) {
+    return new MachineReport(
+        subnet, problem, brokenPaths, List.of(), new TreeMap<>(), MountDetails.NONE);
+  }
+
+  /** Returns it with other findings about the file systems. */
+  public MachineReport with(
+      List<String> passed, SortedMap<String, String> failed, MountDetails others) {
+    return new MachineReport(subnet, problem, brokenPaths, passed, failed, others);
+  }
+
+  /** Returns it without the plain folders whose sources other machines have really mounted. */
+  public MachineReport beside(Set<String> mountedElsewhere) {
+    List<String> unmounted =
+        details.plainFolders().stream().filter(mountedElsewhere::contains).toList();
+    SortedMap<String, String> failed = new TreeMap<>(failedMounts);
+    unmounted.forEach(each ->
+        failed.put(each, "its path is a mount on other machines, but not on this one; mount it"));
+    return with(
+        mounts.stream().filter(each -> !unmounted.contains(each)).toList(), failed, details);
   }
 
   private static String cut(String text) {

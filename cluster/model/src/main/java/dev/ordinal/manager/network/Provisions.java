@@ -1,5 +1,6 @@
 package dev.ordinal.manager.network;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.collect.ImmutableSortedMap;
 import java.util.List;
 import java.util.SortedMap;
@@ -14,20 +15,24 @@ import org.jspecify.annotations.Nullable;
  * @param published the container ports that get a host port; null: all mapped ones
  * @param fileSystems by ID
  * @param digests of images, by container
+ * @param held the local volumes in which its service has data on this machine, so that they must
+ *     not be created anew
  */
 public record Provisions(
     @Nullable String address,
     @Nullable String resolver,
     @Nullable List<Integer> published,
     SortedMap<String, FileSource> fileSystems,
-    SortedMap<String, String> digests) {
+    SortedMap<String, String> digests,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> held) {
   public static final Provisions NONE =
-      new Provisions(null, null, null, new TreeMap<>(), new TreeMap<>());
+      new Provisions(null, null, null, new TreeMap<>(), new TreeMap<>(), List.of());
 
   public Provisions {
     published = published == null ? null : List.copyOf(published);
     fileSystems = ImmutableSortedMap.copyOf(fileSystems);
     digests = ImmutableSortedMap.copyOf(digests);
+    held = held == null ? List.of() : List.copyOf(held);
   }
 
   public boolean publishes(int containerPort) {

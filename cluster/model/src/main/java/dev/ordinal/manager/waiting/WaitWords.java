@@ -71,6 +71,8 @@ public final class WaitWords {
           List.of(
               "A task cannot become a target.",
               "Its instance needs the attribute %s, its IP address.".formatted(attribute));
+      case WaitReason.Invalid(String problem) when StorageWait.of(reason).isPresent() ->
+          List.of(problem);
       case WaitReason.Invalid(String problem) ->
           List.of("It cannot start: " + problem + (problem.endsWith(".") ? "" : "."));
     };

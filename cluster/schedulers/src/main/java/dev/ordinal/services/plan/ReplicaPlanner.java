@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toCollection;
 import static java.util.stream.Collectors.toList;
 
+import com.google.common.base.Suppliers;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.placement.ServiceDemand;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -50,6 +52,9 @@ final class ReplicaPlanner {
   /** All other tasks that are neither stopping nor unhealthy. */
   private final List<Task> others = new ArrayList<>();
 
+  /** Those of the newest deployment, once the tasks are sorted. */
+  private final Supplier<Vacancies> vacancies;
+
   ReplicaPlanner(
       Service service,
       ServiceDemand demand,
@@ -64,6 +69,10 @@ final class ReplicaPlanner {
     this.rollout = rollout;
     this.wanted = service.desiredCount();
     this.least = rollout.isSuspended() ? wanted : service.deploymentConfiguration().least(wanted);
+    this.vacancies =
+        Suppliers.memoize(() ->
+            new Vacancies(
+                service, service.deployments().getFirst().id(), situation.homes(), current));
   }
 
   /**
@@ -84,10 +93,16 @@ final class ReplicaPlanner {
     boolean pauses = (fresh > 0 || move.isPresent()) && pauses();
     List<Starts> starts = new ArrayList<>();
     if (restored > 0) {
-      starts.add(new Starts.Anywhere(rollout.fallback().orElseThrow(), restored));
+      List<Task> standing =
+          Stream.concat(
+                  current.stream().filter(health::isHealthy), others.stream().filter(this::stands))
+              .toList();
+      String fallback = rollout.fallback().orElseThrow();
+      starts.addAll(
+          startsOf(new Vacancies(service, fallback, situation.homes(), standing), restored));
     }
     if (fresh > 0 && !pauses) {
-      starts.add(new Starts.Anywhere(service.deployments().getFirst().id(), fresh));
+      starts.addAll(startsOf(vacancies.get(), fresh));
     } else if (move.isPresent() && !pauses) {
       starts.add(new Starts.OneOnEach(service.deployments().getFirst().id(), List.of(move.get())));
     }
@@ -113,12 +128,21 @@ final class ReplicaPlanner {
             service, tasks, situation, isDeployed() ? Optional.empty() : rollout.fallback()));
   }
 
+  private List<Starts> startsOf(Vacancies open, int count) {
+    return open.starts(
+        count,
+        id ->
+            Optional.ofNullable(situation.instances().get(id)).filter(this::takesTask).isPresent(),
+        id -> others.stream().anyMatch(task -> task.instanceId().equals(id)));
+  }
+
   /** The instance that gets a further task, so that a fuller zone can give one up. */
   private Optional<String> move() {
     return situation.features().rebalances()
             && current.size() == wanted
             && isDeployed()
             && !situation.isAtCeiling()
+            && !situation.homes().bind(service)
         ? new ZoneBalance(demand, situation).destination(current)
         : Optional.empty();
   }
@@ -219,6 +243,10 @@ final class ReplicaPlanner {
   }
 
   private boolean fits(Instance instance) {
+    return vacancies.get().allow(instance.id()) && takesTask(instance);
+  }
+
+  private boolean takesTask(Instance instance) {
     return Planner.obstacle(instance, demand.need(), demand.rules()) == null;
   }
 

@@ -26,6 +26,7 @@ import java.util.function.Predicate;
  * @param hasProtection whether a task is protected from scale-in
  * @param isAtCeiling whether the share of the service that is planned allows no further task
  * @param features those of that service's newest deployment
+ * @param homes the instances that have data of that service
  */
 public record Situation(
     SortedMap<String, Instance> instances,
@@ -36,7 +37,8 @@ public record Situation(
     SortedSet<String> busy,
     Predicate<Task> hasProtection,
     boolean isAtCeiling,
-    DeploymentFeatures features) {
+    DeploymentFeatures features,
+    Homes homes) {
 
   public Situation {
     instances = Collections.unmodifiableSortedMap(instances);
@@ -57,7 +59,8 @@ public record Situation(
         new TreeSet<>(),
         _ -> false,
         false,
-        DeploymentFeatures.NONE);
+        DeploymentFeatures.NONE,
+        Homes.NONE);
   }
 
   /** The same with busy instances and protected tasks. */
@@ -71,17 +74,50 @@ public record Situation(
         busyInstances,
         protection,
         isAtCeiling,
-        features);
+        features,
+        homes);
   }
 
   public Situation atCeiling(boolean isReached) {
     return new Situation(
-        instances, givenUp, lost, isImpaired, health, busy, hasProtection, isReached, features);
+        instances,
+        givenUp,
+        lost,
+        isImpaired,
+        health,
+        busy,
+        hasProtection,
+        isReached,
+        features,
+        homes);
   }
 
   public Situation with(DeploymentFeatures ofNewest) {
     return new Situation(
-        instances, givenUp, lost, isImpaired, health, busy, hasProtection, isAtCeiling, ofNewest);
+        instances,
+        givenUp,
+        lost,
+        isImpaired,
+        health,
+        busy,
+        hasProtection,
+        isAtCeiling,
+        ofNewest,
+        homes);
+  }
+
+  public Situation with(Homes ofService) {
+    return new Situation(
+        instances,
+        givenUp,
+        lost,
+        isImpaired,
+        health,
+        busy,
+        hasProtection,
+        isAtCeiling,
+        features,
+        ofService);
   }
 
   /** The same with further lost instances. */
@@ -97,7 +133,8 @@ public record Situation(
             busy,
             hasProtection,
             isAtCeiling,
-            features);
+            features,
+            homes);
   }
 
   private static SortedSet<String> union(SortedSet<String> some, Set<String> more) {

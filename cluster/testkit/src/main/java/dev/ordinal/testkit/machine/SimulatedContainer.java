@@ -3,6 +3,7 @@ package dev.ordinal.testkit.machine;
 import dev.ordinal.agent.life.ContainerExit;
 import dev.ordinal.agent.life.ContainerStart;
 import dev.ordinal.agent.life.ExitFacts;
+import dev.ordinal.agent.runtime.MountChecks;
 import dev.ordinal.agent.runtime.RunningContainer;
 import dev.ordinal.agent.runtime.SimulatedStarts;
 import dev.ordinal.agent.runtime.UseCounters;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class SimulatedContainer implements RunningContainer {
 
   private static final int KILLED = 137;
+  private static final Duration STUCK_AFTER = Duration.ofMinutes(2);
 
   private static final int STOP_TIMEOUT_SECONDS = 30;
 
@@ -34,6 +36,8 @@ public final class SimulatedContainer implements RunningContainer {
   private final ContainerStart start;
   private final Script script;
   private final List<Timer> timers = new ArrayList<>();
+  private final CompletableFuture<Boolean> stuck = new CompletableFuture<>();
+  private Optional<SimulatedMounts.Held> mounts = Optional.empty();
   private Optional<HealthStatus> health;
   private @Nullable ContainerExit exit;
   private ExitFacts.Signal signal = ExitFacts.Signal.NOBODY;
@@ -58,7 +62,8 @@ public final class SimulatedContainer implements RunningContainer {
     this.health = SimulatedStarts.health(task, definition);
   }
 
-  void begin() {
+  void begin(SimulatedMounts.Held held) {
+    mounts = Optional.of(held);
     engine.tell(ContainerEvent.Kind.STARTED, this);
     if (script.fate() instanceof Script.Exits(Duration after, int code)) {
       timers.add(engine.after(after, () -> exit(code)));
@@ -79,9 +84,23 @@ public final class SimulatedContainer implements RunningContainer {
     changed = new CompletableFuture<>();
   }
 
-  /** Ends it now, unless it has ended. */
+  /** Ends it, unless it has ended. One that is blocked on a mount ends when that answers. */
   public void exit(int code) {
-    end(code, ExitFacts.Machine.UP);
+    CompletableFuture<?> unblocked =
+        mounts.isPresent() ? mounts.get().unblocked() : CompletableFuture.completedFuture(true);
+    if (unblocked.isDone()) {
+      end(code, ExitFacts.Machine.UP);
+    } else if (exit == null) {
+      var _ = unblocked.thenRun(() -> end(code, ExitFacts.Machine.UP));
+      if (signal == ExitFacts.Signal.AGENT) {
+        timers.add(engine.after(STUCK_AFTER, () -> stuck.complete(true)));
+      }
+    }
+  }
+
+  @Override
+  public CompletableFuture<Boolean> stuck() {
+    return stuck;
   }
 
   /** Lets its machine end it now, unless it has ended. */
@@ -146,6 +165,16 @@ public final class SimulatedContainer implements RunningContainer {
 
   @Override
   public ContainerExit awaitExit(Consumer<HealthStatus> checks) throws InterruptedException {
+    Optional<MountChecks.Watch> watch = mounts.flatMap(SimulatedMounts.Held::watch);
+    try {
+      ContainerExit end = awaitEnd(checks);
+      return watch.isPresent() ? watch.get().judge(end) : end;
+    } finally {
+      watch.ifPresent(MountChecks.Watch::close);
+    }
+  }
+
+  private ContainerExit awaitEnd(Consumer<HealthStatus> checks) throws InterruptedException {
     while (exit == null) {
       health.ifPresent(checks);
       engine.host().await(changed);

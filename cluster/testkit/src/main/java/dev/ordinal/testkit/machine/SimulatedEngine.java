@@ -7,6 +7,7 @@ import dev.ordinal.agent.life.ContainerStart;
 import dev.ordinal.agent.output.SimulatedOutput;
 import dev.ordinal.agent.output.TaskOutput;
 import dev.ordinal.agent.runtime.ContainerRuntime;
+import dev.ordinal.agent.runtime.Follower;
 import dev.ordinal.agent.runtime.RunningContainer;
 import dev.ordinal.agent.runtime.SimulatedStarts;
 import dev.ordinal.agent.runtime.TaskSandbox;
@@ -45,6 +46,7 @@ public final class SimulatedEngine implements ContainerRuntime {
   private final Function<String, Script> scripts;
   private final Consumer<ContainerEvent> observer;
   private final Identity identity;
+  private final SimulatedMounts mounts;
   private final SimulatedStarts starts = new SimulatedStarts();
   private final TaskOutput output = new SimulatedOutput();
   private final List<String> pulls = new ArrayList<>();
@@ -74,6 +76,7 @@ public final class SimulatedEngine implements ContainerRuntime {
     this.name = name;
     this.machine = machine;
     this.identity = identity;
+    this.mounts = new SimulatedMounts(world, machine);
     this.scripts = scripts;
     this.observer = observer;
   }
@@ -153,6 +156,15 @@ public final class SimulatedEngine implements ContainerRuntime {
 
   boolean has(Defect defect) {
     return defects.contains(defect);
+  }
+
+  public SimulatedMounts mounts() {
+    return mounts;
+  }
+
+  @Override
+  public Optional<Follower> follower() {
+    return mounts.follower();
   }
 
   public String name() {
@@ -290,11 +302,12 @@ public final class SimulatedEngine implements ContainerRuntime {
       if (own.fate() instanceof Script.FailsToStart(String reason)) {
         throw new StartFailed("CannotStartContainerError: " + reason);
       }
+      SimulatedMounts.Held held = mounts.hold(task);
       ContainerStart start = starts.start(task, container, world.clock().millis());
       SimulatedContainer run =
           new SimulatedContainer(SimulatedEngine.this, task, container, start, own);
       containers.computeIfAbsent(task.arn(), _ -> new TreeMap<>()).put(container.name(), run);
-      run.begin();
+      run.begin(held);
       return run;
     }
 

@@ -15,8 +15,11 @@ import dev.ordinal.manager.api.EcsApi;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.PoolRow;
+import dev.ordinal.manager.catalog.VolumeHomes;
+import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.Container;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskReport;
@@ -28,10 +31,12 @@ import dev.ordinal.manager.network.FileSource;
 import dev.ordinal.manager.network.GangVariables;
 import dev.ordinal.manager.network.Listed;
 import dev.ordinal.manager.network.MachineReport;
+import dev.ordinal.manager.network.MountDetails;
 import dev.ordinal.manager.network.PathFault;
 import dev.ordinal.manager.network.Provided;
 import dev.ordinal.manager.network.Provisions;
 import dev.ordinal.manager.placement.NoEffect;
+import dev.ordinal.manager.placement.VolumeHome;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import dev.ordinal.manager.protocol.ReportBatch;
 import dev.ordinal.manager.testing.AwsClient;
@@ -52,6 +57,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -148,8 +154,8 @@ class DirectoryIT {
 
   private void report(ScriptedAgent agent, Map<String, PathFault> paths, String... mounts) {
     agent.report(
-        new MachineReport(
-            subnet(agent), null, new TreeMap<>(paths), List.of(mounts), new TreeMap<>()));
+        MachineReport.ofNetwork(subnet(agent), null, new TreeMap<>(paths))
+            .with(List.of(mounts), new TreeMap<>(), MountDetails.NONE));
   }
 
   private ScriptedAgent join(int number) {
@@ -356,7 +362,7 @@ class DirectoryIT {
     ScriptedAgent inside = join(1);
     ScriptedAgent outside = new ScriptedAgent(ecs, 2);
     outside.connect(http, manager.port());
-    outside.report(new MachineReport(null, "no root", new TreeMap<>(), List.of(), new TreeMap<>()));
+    outside.report(MachineReport.ofNetwork(null, "no root", new TreeMap<>()));
     await()
         .until(() ->
             Provided.isLacking(
@@ -382,7 +388,7 @@ class DirectoryIT {
                         .asString(""),
                 found -> !found.isEmpty());
     join(1);
-    outside.report(new MachineReport(null, "no root", new TreeMap<>(), List.of(), new TreeMap<>()));
+    outside.report(MachineReport.ofNetwork(null, "no root", new TreeMap<>()));
     await()
         .untilAsserted(() ->
             assertThat(ecs.call("DescribeTasks", "{'tasks': ['%s']}".formatted(arn)).toString())
@@ -412,8 +418,8 @@ class DirectoryIT {
     FileSource source = FileSource.mounted("/mnt/one");
     var hidden = new TreeMap<>(Map.of("efs-fs-1", "/docker/old"));
     with.report(
-        new MachineReport(
-            subnet(with), null, new TreeMap<>(), List.of(source.fingerprint()), hidden));
+        MachineReport.ofNetwork(subnet(with), null, new TreeMap<>())
+            .with(List.of(source.fingerprint()), hidden, MountDetails.NONE));
 
     assertThat(List.of(task(with, 0), task(with, 1)))
         .allMatch(each -> each.provisions().fileSystems().containsValue(source));
@@ -423,6 +429,28 @@ class DirectoryIT {
             assertThat(text)
                 .contains("(192.168.0.2) cannot provide the file system fs-1")
                 .contains("(192.168.0.1) has files of fs-1 in /docker/old"));
+  }
+
+  @Test
+  void aStrayFileDoesNotPassForWhatOtherMachinesHaveMounted() {
+    verb("file-system fs-1 --path /mnt/one");
+    List<String> source = List.of(FileSource.mounted("/mnt/one").fingerprint());
+    var plain = new MountDetails(List.of(), source, new TreeMap<>());
+    join(1).report(MachineReport.NONE.with(source, new TreeMap<>(), plain));
+    await().until(() -> verb("file-system").contains("1 of 1"));
+    var mounted = new MountDetails(source, List.of(), new TreeMap<>());
+    join(2).report(MachineReport.NONE.with(source, new TreeMap<>(), mounted));
+    await().until(() -> verb("file-system").contains("a mount on other machines"));
+  }
+
+  @Test
+  void theDataOfAServiceIsListedUntilItIsReleased() {
+    var volumes = new TreeSet<>(List.of("/srv/db"));
+    var home = new VolumeHome("default", "db", join(1).id(), "m1", volumes, 1, 0, new Moment(0));
+    store.update(draft -> VolumeHomes.put(draft, home));
+    assertThat(verb("volume")).contains("/srv/db", "db on " + Phrases.shortId(home.instance()));
+    assertThat(verb("volume --release db")).contains("no longer waits for the volume /srv/db");
+    assertThat(verb("volume")).doesNotContain("/srv/db");
   }
 
   @Test

@@ -60,9 +60,7 @@ public final class ClusterTroubles {
               Optional.of(
                   "The tasks of service %s keep failing: %s".formatted(service.name(), count));
           case BLOCKED ->
-              Optional.of(
-                  "The deployment of service %s cannot replace its tasks"
-                      .formatted(service.name()));
+              Optional.of("Service %s cannot replace its tasks".formatted(service.name()));
           case DEGRADED ->
               Optional.of("Service %s lacks tasks: %s".formatted(service.name(), count));
           case STEADY, DEPLOYING, DRAINING -> Optional.empty();

@@ -24,7 +24,7 @@ class ClusterTroublesTest {
         .containsExactly(
             "1 of 3 instances of c have no connected agent",
             "Tasks fail to start on 2 of 3 instances of c",
-            "The deployment of service s cannot replace its tasks",
+            "Service s cannot replace its tasks",
             "Service s lacks tasks: 1 of 2 running",
             "The tasks of service s keep failing: 1 of 2 running",
             "The deployment of service s has failed: 1 of 2 running");
