@@ -58,6 +58,9 @@ public sealed interface LifeEvent {
   record Probed(String container, ContainerStart run, boolean hasCommand, ServerVerdict verdict)
       implements LifeEvent {}
 
+  /** The container cannot be killed. It may still exit later. */
+  record Stuck(String container) implements LifeEvent {}
+
   /** The container has exited. */
   record Exited(String container, ContainerExit exit) implements LifeEvent {}
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** One run of a container, from a start to the next exit. */
@@ -55,6 +56,11 @@ public interface RunningContainer {
   /** Returns those of these processes of the machine that belong to it. */
   default Set<Long> ownOf(Set<Long> processes) {
     return Set.of();
+  }
+
+  /** Completes if it has long outlived its kill, although the machine works. */
+  default CompletableFuture<Boolean> stuck() {
+    return new CompletableFuture<>();
   }
 
   /** Asks it to end, and kills it after its stop timeout. May block for that long. */

@@ -84,7 +84,7 @@ record DefinitionCalls(ApiContext site) {
     }
     if (sent.stream().anyMatch(ServerChecks::isAskedBy)) {
       String use = "The label " + DockerLabels.HEALTH_CHECK;
-      Versions.require(site.store().latest(), ClusterLevel.V0_7, use); // NEXT-LEVEL
+      Versions.require(site.store().latest(), ClusterLevel.V0_10, use);
     }
     List<Tag> tags = Tags.checked(asked.tags());
     // Stored without host ports, so that no scheduler reserves one.

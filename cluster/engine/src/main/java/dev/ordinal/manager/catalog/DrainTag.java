@@ -55,6 +55,6 @@ public final class DrainTag {
           "The tag %s is a time from 0 to 1h, such as 90s or 5m, not '%s'.",
           Tags.DRAIN, added.value());
     }
-    Versions.require(seen, ClusterLevel.V0_7, "The tag " + Tags.DRAIN); // NEXT-LEVEL
+    Versions.require(seen, ClusterLevel.V0_10, "The tag " + Tags.DRAIN);
   }
 }

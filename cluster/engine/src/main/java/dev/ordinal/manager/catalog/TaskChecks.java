@@ -44,7 +44,7 @@ public final class TaskChecks {
             balancers,
             service.filter(each -> each.settings().breaker().enable()).isPresent(),
             peers);
-    if (checks.isEmpty() || !Versions.allow(seen, ClusterLevel.V0_7)) { // NEXT-LEVEL
+    if (checks.isEmpty() || !Versions.allow(seen, ClusterLevel.V0_10)) {
       return task;
     }
     List<Attribute> all =

@@ -19,6 +19,9 @@ public final class Tags {
   /** The key of a service's drain time. */
   @Internal public static final String DRAIN = "ordinal:drain";
 
+  /** A service with the value {@code false} may leave the data of its local volumes behind. */
+  @Internal public static final String STICKY = "ordinal:sticky";
+
   private static final int COUNT_MAX = 50;
   private static final int KEY_LENGTH_MAX = 128;
   private static final int VALUE_LENGTH_MAX = 256;
@@ -61,6 +64,9 @@ public final class Tags {
       checkKey(tag.key());
       checkKnown(tag.key());
       checkText("value", tag.value(), VALUE_LENGTH_MAX);
+      if (tag.key().equals(STICKY) && !List.of("true", "false").contains(tag.value())) {
+        throw EcsException.invalid("The tag %s is true or false, not '%s'.", STICKY, tag.value());
+      }
       if (!keys.add(tag.key())) {
         throw EcsException.invalid("The tag key '%s' is given twice.", tag.key());
       }

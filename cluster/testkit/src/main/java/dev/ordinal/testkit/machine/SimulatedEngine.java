@@ -8,6 +8,7 @@ import dev.ordinal.agent.output.SimulatedOutput;
 import dev.ordinal.agent.output.TaskOutput;
 import dev.ordinal.agent.runtime.CachedImages;
 import dev.ordinal.agent.runtime.ContainerRuntime;
+import dev.ordinal.agent.runtime.Follower;
 import dev.ordinal.agent.runtime.RunningContainer;
 import dev.ordinal.agent.runtime.SimulatedStarts;
 import dev.ordinal.agent.runtime.TaskSandbox;
@@ -46,6 +47,7 @@ public final class SimulatedEngine implements ContainerRuntime {
   private final Function<String, Script> scripts;
   private final Consumer<ContainerEvent> observer;
   private final Identity identity;
+  private final SimulatedMounts mounts;
   private final SimulatedStarts starts = new SimulatedStarts();
   private final TaskOutput output = new SimulatedOutput();
   private final List<String> pulls = new ArrayList<>();
@@ -76,6 +78,7 @@ public final class SimulatedEngine implements ContainerRuntime {
     this.name = name;
     this.machine = machine;
     this.identity = identity;
+    this.mounts = new SimulatedMounts(world, machine);
     this.scripts = scripts;
     this.observer = observer;
   }
@@ -162,6 +165,15 @@ public final class SimulatedEngine implements ContainerRuntime {
 
   boolean has(Defect defect) {
     return defects.contains(defect);
+  }
+
+  public SimulatedMounts mounts() {
+    return mounts;
+  }
+
+  @Override
+  public Optional<Follower> follower() {
+    return mounts.follower();
   }
 
   public String name() {
@@ -302,12 +314,13 @@ public final class SimulatedEngine implements ContainerRuntime {
       if (own.fate() instanceof Script.FailsToStart(String reason)) {
         throw new StartFailed("CannotStartContainerError: " + reason);
       }
+      SimulatedMounts.Held held = mounts.hold(task);
       ContainerStart start = starts.start(task, container, world.clock().millis());
       SimulatedContainer run =
           new SimulatedContainer(SimulatedEngine.this, task, container, start, own);
       containers.computeIfAbsent(task.arn(), _ -> new TreeMap<>()).put(container.name(), run);
-      run.begin();
-      gpus.strike(run);
+run.begin(held);
+gpus.strike(run);
       return run;
     }
 
