@@ -79,7 +79,7 @@ record Release(String name, Path folder) {
     return pages;
   }
 
-  /** The jars of its own classes. */
+  /** The jars of its replica, client, commands, manager and backup program. */
   List<Path> programs() throws IOException {
     try (Stream<Path> jars = Files.list(folder.resolve("programs"))) {
       return jars.sorted().toList();

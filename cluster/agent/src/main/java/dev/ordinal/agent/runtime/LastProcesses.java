@@ -14,8 +14,12 @@ final class LastProcesses {
 
   private LastProcesses() {}
 
-  /** Returns when no process has one of these tags, however long that takes. */
-  static void await(List<ProcessTag> tags) throws InterruptedException {
+  /**
+   * Returns when no process has one of these tags, however long that takes.
+   *
+   * @param whenOverdue runs once, if that takes unusually long
+   */
+  static void await(List<ProcessTag> tags, Runnable whenOverdue) throws InterruptedException {
     long begun = System.nanoTime();
     long pause = PAUSE_MILLIS_MIN;
     boolean hasWarned = false;
@@ -26,6 +30,7 @@ final class LastProcesses {
           LOG.atWarn()
               .addKeyValue("processes", tag.ids())
               .log("killed processes do not exit; their task keeps its GPUs until they do");
+          whenOverdue.run();
         }
         Thread.sleep(pause);
         pause = Math.min(2 * pause, PAUSE_MILLIS_MAX);

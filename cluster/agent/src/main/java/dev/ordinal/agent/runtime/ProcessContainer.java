@@ -38,6 +38,7 @@ final class ProcessContainer implements RunningContainer {
   private final Optional<Integer> heldPort;
   private final ContainerStart start;
   private final CompletableFuture<Instant> finished;
+  private final CompletableFuture<Boolean> stuck = new CompletableFuture<>();
 
   /** The commands of {@link #execute} that run. They end with the container. */
   private final Set<ProcessFamily> commands = ConcurrentHashMap.newKeySet();
@@ -129,6 +130,11 @@ final class ProcessContainer implements RunningContainer {
         .collect(Collectors.toSet());
   }
 
+  @Override
+  public CompletableFuture<Boolean> stuck() {
+    return stuck;
+  }
+
   private Stream<ProcessFamily> families() {
     return Stream.concat(Stream.of(main.family()), commands.stream());
   }
@@ -148,7 +154,7 @@ final class ProcessContainer implements RunningContainer {
     List<ProcessFamily> all = families().toList();
     all.forEach(ProcessFamily::kill);
     if (hasGpus) {
-      LastProcesses.await(all.stream().flatMap(each -> each.tag().stream()).toList());
+      LastProcesses.await(all.stream().flatMap(each -> each.tag().stream()).toList(), () -> stuck.complete(true));
     }
     output.awaitEnd();
     ExitFacts facts =
