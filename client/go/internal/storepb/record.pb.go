@@ -240,7 +240,7 @@ type Effect struct {
 	Allocations []*Allocation `protobuf:"bytes,9,rep,name=allocations,proto3" json:"allocations,omitempty"`
 	// Whether the key is a resource pool. `value` then has NAME=USED/CAPACITY for each dimension, ascending by name, the number
 	// of its allocations, and the word `closed` if it is: `cpu=500/4000 memory=0/8192 allocations=1 closed`. A dimension
-	// whose use exceeds its capacity appears as full, which is all that release 0.7.0 understands. Its true capacity follows the
+	// whose use exceeds its capacity appears as full. Its true capacity follows the
 	// number of allocations: `gpu=4/4 allocations=4 capacity:gpu:2 closed`. The part of the use that is a reservation comes next:
 	// `gpu=6/6 allocations=2 capacity:gpu:4 reserved:gpu:4`. An exclusive name is `allocations=1 exclusive closed`.
 	IsPool        *bool `protobuf:"varint,10,opt,name=is_pool,json=isPool,proto3,oneof" json:"is_pool,omitempty"`

@@ -794,7 +794,7 @@ func (x *ReleaseHold) GetName() string {
 	return ""
 }
 
-// Raises the feature level to 1. From then on a row records when its key was created, and how often it was written.
+// Only in old logs: raises the feature level to 1. From then on a row records when its key was created, and how often it was written.
 type CountWrites struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields

@@ -114,8 +114,7 @@ type isSettingsChange_Kind interface {
 }
 
 type SettingsChange_FeatureLevel struct {
-	// Raises the feature level, to 2 (version 0.3) or higher. The leader proposes it once all nodes support that level.
-	// Level 1 (version 0.2) is raised by `RetentionChange.count_writes`, which that version understands.
+	// Raises the feature level. Only the leader proposes it.
 	FeatureLevel uint32 `protobuf:"varint,1,opt,name=feature_level,json=featureLevel,proto3,oneof"`
 }
 
@@ -125,12 +124,12 @@ type SettingsChange_QuotaBytes struct {
 }
 
 type SettingsChange_Backup struct {
-	// Records a backup, from feature level 0.3 on, unless a recorded one reaches a higher order ID.
+	// Records a backup, unless a recorded one reaches a higher order ID.
 	Backup *NoteBackup `protobuf:"bytes,3,opt,name=backup,proto3,oneof"`
 }
 
 type SettingsChange_CompactionMark struct {
-	// Raises the order ID below which etcd's API refuses reads, from feature level 0.3 on. It stops at the last order ID.
+	// Raises the order ID below which etcd's API refuses reads. It stops at the last order ID.
 	CompactionMark uint64 `protobuf:"varint,4,opt,name=compaction_mark,json=compactionMark,proto3,oneof"`
 }
 

@@ -1869,18 +1869,18 @@ type SubscribeRequest struct {
 	// How long the replica may delay records and progress, to send fewer messages; at most 1,000. A backlog is not delayed.
 	BatchMillis *uint32 `protobuf:"varint,6,opt,name=batch_millis,json=batchMillis,proto3,oneof" json:"batch_millis,omitempty"`
 	// Ends the stream once a record or a `Progress` has reached this order ID; 0: never. It must be above `after_order`, and
-	// cannot be combined with `initial_state`. Release 0.2.0 does not know it, and sends later records too.
+	// cannot be combined with `initial_state`.
 	ThroughOrder *uint64 `protobuf:"varint,7,opt,name=through_order,json=throughOrder,proto3,oneof" json:"through_order,omitempty"`
-	// Leaves out the keys under this prefix; empty: none. Releases up to 0.4.0 do not know it, and send them too.
+	// Leaves out the keys under this prefix; empty: none.
 	ExcludedPrefix []byte `protobuf:"bytes,8,opt,name=excluded_prefix,json=excludedPrefix,proto3,oneof" json:"excluded_prefix,omitempty"`
 	// Asks for `PoolUpdate`s in place of rows and records, and needs `initial_state`. The replica may delay an update by this time,
 	// at most 1,000. It sends one sooner whenever it has answered another call on this connection, so the client need not wait to
-	// see its own commit. A replica whose memory for pools is full sends rows and records, as releases up to 0.7.0 always do.
+	// see its own commit. A replica whose memory for pools is full sends rows and records.
 	PoolDelayMillis *uint32 `protobuf:"varint,9,opt,name=pool_delay_millis,json=poolDelayMillis,proto3,oneof" json:"pool_delay_millis,omitempty"`
-	// Asks for a `Heartbeat` after each second without another message. Releases up to 0.8.0 send none.
+	// Asks for a `Heartbeat` after each second without another message.
 	Heartbeats *bool `protobuf:"varint,10,opt,name=heartbeats,proto3,oneof" json:"heartbeats,omitempty"`
 	// A stalled replica ends and refuses subscriptions with `REPLICA_STALLED`. With this field it serves what it has, however old
-	// that is, as releases up to 0.8.0 always do.
+	// that is.
 	AllowStale    *bool `protobuf:"varint,11,opt,name=allow_stale,json=allowStale,proto3,oneof" json:"allow_stale,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2950,7 +2950,7 @@ type StatusReply struct {
 	LogBase *uint64 `protobuf:"varint,15,opt,name=log_base,json=logBase,proto3,oneof" json:"log_base,omitempty"`
 	// The log's approximate size on disk.
 	LogDiskBytes *uint64 `protobuf:"varint,16,opt,name=log_disk_bytes,json=logDiskBytes,proto3,oneof" json:"log_disk_bytes,omitempty"`
-	FeatureLevel *string `protobuf:"bytes,17,opt,name=feature_level,json=featureLevel,proto3,oneof" json:"feature_level,omitempty"` // the oldest version of Ordinal that can serve this store, such as "0.3"
+	FeatureLevel *string `protobuf:"bytes,17,opt,name=feature_level,json=featureLevel,proto3,oneof" json:"feature_level,omitempty"` // the oldest version of Ordinal that can serve this store, such as "0.9"
 	Space        *Space  `protobuf:"bytes,18,opt,name=space,proto3" json:"space,omitempty"`
 	// The order ID through which the last backup is complete.
 	LastBackupOrder *uint64 `protobuf:"varint,19,opt,name=last_backup_order,json=lastBackupOrder,proto3,oneof" json:"last_backup_order,omitempty"`

@@ -50,7 +50,7 @@ type StoreClient interface {
 	// Reads all pages of a large scan.
 	ReadStream(ctx context.Context, in *ReadRequest, opts ...grpc.CallOption) (Store_ReadStreamClient, error)
 	// Reads one page of the rows that hold an allocation of a pool, in time proportional to their number. Each page is
-	// linearizable, and has its own order ID. It needs feature level 0.8.
+	// linearizable, and has its own order ID.
 	ListHolders(ctx context.Context, in *ListHoldersRequest, opts ...grpc.CallOption) (*ReadReply, error)
 	// Opens a session, which makes the retries of its transactions idempotent.
 	OpenSession(ctx context.Context, in *OpenSessionRequest, opts ...grpc.CallOption) (*OpenSessionReply, error)
@@ -270,7 +270,7 @@ type StoreServer interface {
 	// Reads all pages of a large scan.
 	ReadStream(*ReadRequest, Store_ReadStreamServer) error
 	// Reads one page of the rows that hold an allocation of a pool, in time proportional to their number. Each page is
-	// linearizable, and has its own order ID. It needs feature level 0.8.
+	// linearizable, and has its own order ID.
 	ListHolders(context.Context, *ListHoldersRequest) (*ReadReply, error)
 	// Opens a session, which makes the retries of its transactions idempotent.
 	OpenSession(context.Context, *OpenSessionRequest) (*OpenSessionReply, error)

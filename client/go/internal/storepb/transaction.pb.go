@@ -134,7 +134,7 @@ func (Policy) EnumDescriptor() ([]byte, []int) {
 }
 
 // Why a pool caused a refusal. For an unmet demand, it is about the first exhausted candidate, or else the first closed one, or
-// else the first missing one. Below feature level 0.8, it is about the first candidate.
+// else the first missing one.
 type PoolProblem int32
 
 const (
@@ -380,9 +380,9 @@ type Command struct {
 	// not authorized, and a transaction then takes no effect if there are rules.
 	JudgedAt *uint64 `protobuf:"varint,11,opt,name=judged_at,json=judgedAt,proto3,oneof" json:"judged_at,omitempty"`
 	// Represents the identity whose quota counts the leases that the transaction creates for keys with a time to live; 0:
-	// none. The leader sets it from feature level 0.3 on. No outcome depends on it.
+	// none. The leader sets it. No outcome depends on it.
 	Owner *uint64 `protobuf:"fixed64,20,opt,name=owner,proto3,oneof" json:"owner,omitempty"`
-	// The leader sets it on the first command of a proposal, from feature level 0.3 on. It counts only as the first field of
+	// The leader sets it on the first command of a proposal. It counts only as the first field of
 	// the encoding, and not towards the command's size limit.
 	Stamp         *Stamp `protobuf:"bytes,13,opt,name=stamp,proto3" json:"stamp,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -673,7 +673,7 @@ type Transaction struct {
 	Groups []*Group `protobuf:"bytes,9,rep,name=groups,proto3" json:"groups,omitempty"`
 	// Metadata that the journal stores with the record: at most 16, and 1 KiB in total.
 	Labels []*Label `protobuf:"bytes,10,rep,name=labels,proto3" json:"labels,omitempty"`
-	// Makes it a conditional transaction, from feature level 0.3 on. It then has no `groups`, `read_order`, `mode` or
+	// Makes it a conditional transaction. It then has no `groups`, `read_order`, `mode` or
 	// `policy`. Its outcome is `Evaluated`, or `Refused` with one group if a write on its path fails.
 	Steps         []*Step `protobuf:"bytes,11,rep,name=steps,proto3" json:"steps,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -2229,7 +2229,7 @@ func (x *Add) GetDelta() int64 {
 
 // An addition that is undone when the lease ends (an escrow). The store refuses additions after which releasing the claims
 // would break a bound. An opposite claim releases a part or all; followed by an Add of the original amount, it makes the
-// claim permanent. It is not a field of Add, because an older server would ignore the field and add permanently.
+// claim permanent.
 type Claim struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The amount to add, which may be negative.
@@ -2404,12 +2404,12 @@ func (x *SetBounds) GetHigh() int64 {
 }
 
 // Puts a value, frees the allocations that its key had, and allocates what the demands ask for. Pools never count as read.
-// It needs feature level 0.7, and cannot be a step of a conditional transaction.
+// It cannot be a step of a conditional transaction.
 type Allocate struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The value and its tenure.
 	Put *Put `protobuf:"bytes,1,opt,name=put,proto3" json:"put,omitempty"`
-	// For at most 32 allocations, or 4 below feature level 0.8. Without any, the row stays and holds nothing.
+	// For at most 32 allocations. Without any, the row stays and holds nothing.
 	Demands       []*Demand `protobuf:"bytes,2,rep,name=demands,proto3" json:"demands,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2460,7 +2460,7 @@ func (x *Allocate) GetDemands() []*Demand {
 }
 
 // Replaces the value of a row, and keeps its lease, its deadline and its allocations. Refused with GUARD on a missing key, and
-// refused on a counter and on a pool. It needs feature level 0.8.
+// refused on a counter and on a pool.
 type UpdateValue struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Value         []byte                 `protobuf:"bytes,1,opt,name=value,proto3,oneof" json:"value,omitempty"`
@@ -2506,14 +2506,13 @@ func (x *UpdateValue) GetValue() []byte {
 }
 
 // Replaces the allocations of a row, and keeps its value, its lease and its deadline. Refused like `UpdateValue` and `Allocate`.
-// The kept values count towards POOL_TOO_MANY_CHANGES. It needs feature level 0.8, and cannot be a step of a conditional
-// transaction.
+// The kept values count towards POOL_TOO_MANY_CHANGES. It cannot be a step of a conditional transaction.
 type Reallocate struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// As in `Allocate`.
 	Demands []*Demand `protobuf:"bytes,1,rep,name=demands,proto3" json:"demands,omitempty"`
 	// Present: only the allocations from the pools in this range are replaced. The others stay, after the new ones, and need no
-	// right. All candidates must be in this range. It needs feature level 0.9.
+	// right. All candidates must be in this range.
 	Replaced      *PoolRange `protobuf:"bytes,2,opt,name=replaced,proto3" json:"replaced,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2618,7 +2617,7 @@ func (x *PoolRange) GetEnd() []byte {
 }
 
 // Deletes the rows of a range that hold an allocation of the pool at the operation's key. It never conflicts, and a missing pool
-// is not an error. It has the limits of `DeleteRange`, and needs feature level 0.8.
+// is not an error. It has the limits of `DeleteRange`.
 type DeleteHolders struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The first key, inclusive.
@@ -2681,20 +2680,19 @@ type Demand struct {
 	Amounts *string `protobuf:"bytes,1,opt,name=amounts,proto3,oneof" json:"amounts,omitempty"`
 	// The keys of the candidates, in order of preference: at least one, and at most 16384 in a transaction. A key that is
 	// not a pool is skipped. A closed or overcommitted pool gives only what the alternative has freed of it, and only if no other
-	// candidate fits. Below feature level 0.9, it gives only what the row itself held, but in its turn.
+	// candidate fits.
 	Pools [][]byte `protobuf:"bytes,2,rep,name=pools,proto3" json:"pools,omitempty"`
 	// If too few candidates have the amounts, the first other ones that are pools are charged anyway: beyond their capacity, and
-	// even if they are closed. It needs the right to write all candidates, and feature level 0.8.
+	// even if they are closed. It needs the right to write all candidates.
 	Forced *bool `protobuf:"varint,3,opt,name=forced,proto3,oneof" json:"forced,omitempty"`
-	// How many different candidates must each give the amounts; 0 means 1. Each makes one allocation. More than 1 needs feature
-	// level 0.8.
+	// How many different candidates must each give the amounts; 0 means 1. Each makes one allocation.
 	Distinct *uint32 `protobuf:"varint,4,opt,name=distinct,proto3,oneof" json:"distinct,omitempty"`
 	// Makes a reservation: the amounts count as used at once, even beyond the capacity, so no later demand can take them. The pool
 	// must be open, have that capacity, and have no reservation from another alternative. The row must have a lease or a time to
-	// live. An ordinary demand can replace the reservation once the amounts are free. It needs feature level 0.9.
+	// live. An ordinary demand can replace the reservation once the amounts are free.
 	Reserving *bool `protobuf:"varint,5,opt,name=reserving,proto3,oneof" json:"reserving,omitempty"`
 	// The candidates are names, and `amounts` is empty. The row takes the first name whose key does not exist. That key is a pool
-	// without dimensions until the row frees it. It needs feature level 0.9.
+	// without dimensions until the row frees it.
 	Exclusive     *bool `protobuf:"varint,6,opt,name=exclusive,proto3,oneof" json:"exclusive,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2772,11 +2770,10 @@ func (x *Demand) GetExclusive() bool {
 	return false
 }
 
-// Creates an open resource pool, from feature level 0.7 on. Refused if the key exists.
+// Creates an open resource pool. Refused if the key exists.
 type CreatePool struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// As `Demand.amounts`. With the key, it has at most 2048 bytes. Below feature level 0.8, the limits are 480 bytes and 16
-	// dimensions.
+	// As `Demand.amounts`. With the key, it has at most 2048 bytes.
 	Capacity      *string `protobuf:"bytes,1,opt,name=capacity,proto3,oneof" json:"capacity,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2874,8 +2871,7 @@ func (x *ChangePool) GetClosed() bool {
 	return false
 }
 
-// Sets the capacity of a pool in one dimension, even below its use. Existing allocations stay. It never conflicts, and needs
-// feature level 0.8.
+// Sets the capacity of a pool in one dimension, even below its use. Existing allocations stay. It never conflicts.
 type SetCapacity struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// A name, as in `Demand.amounts`. The pool need not have it yet.
@@ -3046,7 +3042,7 @@ type GrantLease struct {
 	Lease *uint64                `protobuf:"varint,1,opt,name=lease,proto3,oneof" json:"lease,omitempty"` // chosen by the client at random, 1 to 2^63 - 1
 	// The time to live after its last keep-alive, in replicated time; at most a year.
 	TtlMillis *uint64 `protobuf:"varint,2,opt,name=ttl_millis,json=ttlMillis,proto3,oneof" json:"ttl_millis,omitempty"`
-	// An existing lease is not changed, and the outcome is `LeaseExists`. From feature level 0.3 on.
+	// An existing lease is not changed, and the outcome is `LeaseExists`.
 	OnlyIfNew     *bool `protobuf:"varint,3,opt,name=only_if_new,json=onlyIfNew,proto3,oneof" json:"only_if_new,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -4096,7 +4092,7 @@ type UnmetDemand struct {
 	Missing *uint32 `protobuf:"varint,6,opt,name=missing,proto3,oneof" json:"missing,omitempty"`
 	// For POOL_EXHAUSTED, by how much the transaction itself had already raised the use of `dimension`.
 	Taken *uint64 `protobuf:"varint,7,opt,name=taken,proto3,oneof" json:"taken,omitempty"`
-	// How many of the exhausted candidates would be too small even if they were empty. From feature level 0.9 on, like the next two.
+	// How many of the exhausted candidates would be too small even if they were empty.
 	TooSmall *uint32 `protobuf:"varint,8,opt,name=too_small,json=tooSmall,proto3,oneof" json:"too_small,omitempty"`
 	// How many of the other exhausted candidates had a reservation.
 	Reserved *uint32 `protobuf:"varint,9,opt,name=reserved,proto3,oneof" json:"reserved,omitempty"`
@@ -4291,11 +4287,11 @@ type Refusal struct {
 	PoolProblem *PoolProblem `protobuf:"varint,9,opt,name=pool_problem,json=poolProblem,proto3,enum=ordinal.store.v1.PoolProblem,oneof" json:"pool_problem,omitempty"`
 	// The dimension of the pool, if the problem has one.
 	Dimension *string `protobuf:"bytes,10,opt,name=dimension,proto3,oneof" json:"dimension,omitempty"`
-	// Present if a demand was not met, from feature level 0.8 on.
+	// Present if a demand was not met.
 	Unmet *UnmetDemand `protobuf:"bytes,11,opt,name=unmet,proto3" json:"unmet,omitempty"`
-	// For POOL_IN_USE, from feature level 0.8 on: the first three rows that hold the pool, without those that the caller may not read.
+	// For POOL_IN_USE: the first three rows that hold the pool, without those that the caller may not read.
 	Holders [][]byte `protobuf:"bytes,12,rep,name=holders,proto3" json:"holders,omitempty"`
-	// The explanation for people, whose wording may change. Release 0.8.0 sends it only for POOL, and earlier ones never.
+	// The explanation for people, whose wording may change.
 	Text          *string `protobuf:"bytes,13,opt,name=text,proto3,oneof" json:"text,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
