@@ -1,10 +1,10 @@
 package dev.ordinal.cli.print;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.ordinal.client.Allocation;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Change;
 import dev.ordinal.client.Counter;
-import dev.ordinal.client.Demand;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Pool;
@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
@@ -74,11 +75,9 @@ public final class Shown {
   /** What a row holds of a pool. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Allocated(Bytes pool, Map<String, Long> amounts, @Nullable String kind) {
-    static Allocated of(Demand held) {
+    static Allocated of(Allocation held) {
       return new Allocated(
-          Bytes.of(held.pools().getFirst().toBytes()),
-          held.amounts().toMap(),
-          AllocationKind.of(held).field());
+          Bytes.of(held.pool().toBytes()), held.amounts().toMap(), field(held.kind()));
     }
   }
 
@@ -104,7 +103,7 @@ public final class Shown {
       if (stored.pool() != null) {
         return new Entry(name, null, null, PoolState.of(stored.pool()), null, null, modifiedAt);
       }
-      List<Allocated> held = stored.demands().stream().map(Allocated::of).toList();
+      List<Allocated> held = stored.allocations().stream().map(Allocated::of).toList();
       return switch (stored.content()) {
         case Counter counter -> new Entry(name, null, counter, null, null, null, modifiedAt);
         case Value value ->
@@ -165,23 +164,28 @@ public final class Shown {
       return pool + (pool.isName() ? "  (name)" : "  (pool)");
     }
     return switch (stored.content()) {
-      case Value value -> text(value) + note(stored.demands());
+      case Value value -> text(value) + note(stored.allocations());
       case Counter(long value, long low, long high) ->
           "%,d in [%,d, %,d]".formatted(value, low, high);
     };
   }
 
-  private static String note(List<Demand> held) {
+  /** The field {@code kind} in JSON, which an ordinary allocation lacks. */
+  public static @Nullable String field(Allocation.Kind kind) {
+    return kind == Allocation.Kind.ORDINARY ? null : kind.name().toLowerCase(Locale.ROOT);
+  }
+
+  private static String note(List<Allocation> held) {
     StringJoiner note = new StringJoiner(", ", "  (holds ", ")").setEmptyValue("");
-    for (Demand each : held) {
+    for (Allocation each : held) {
       String amounts = each.amounts().equals(Amounts.NONE) ? "0" : each.amounts().toString();
       String what =
-          switch (AllocationKind.of(each)) {
+          switch (each.kind()) {
             case ORDINARY -> amounts + " of ";
             case RESERVATION -> "a reservation of " + amounts + " in ";
             case NAME -> "the name ";
           };
-      note.add(what + each.pools().getFirst());
+      note.add(what + each.pool());
     }
     return note.toString();
   }

@@ -1,8 +1,8 @@
 package dev.ordinal.cli.print;
 
+import dev.ordinal.client.Allocation;
 import dev.ordinal.client.Change;
 import dev.ordinal.client.Content;
-import dev.ordinal.client.Demand;
 import dev.ordinal.client.Pool;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Value;
@@ -14,15 +14,14 @@ import org.jspecify.annotations.Nullable;
  * What a row stores, without its key and its times. It comes from a store, a backup or a file.
  *
  * @param pool null unless the row is a pool or a name
- * @param demands for each allocation, the demand that makes it, which has one candidate
  */
-public record Stored(Content content, @Nullable Pool pool, List<Demand> demands) {
+public record Stored(Content content, @Nullable Pool pool, List<Allocation> allocations) {
   public Stored {
-    demands = List.copyOf(demands);
+    allocations = List.copyOf(allocations);
   }
 
   public static Stored of(Row row) {
-    return new Stored(row.content(), row.isPool() ? row.pool() : null, row.demands());
+    return new Stored(row.content(), row.isPool() ? row.pool() : null, row.allocations());
   }
 
   /** A value or a counter. */
@@ -47,7 +46,7 @@ public record Stored(Content content, @Nullable Pool pool, List<Demand> demands)
   }
 
   /** The same value with other allocations. */
-  public Stored holding(List<Demand> held) {
+  public Stored holding(List<Allocation> held) {
     return new Stored(content, null, held);
   }
 }

@@ -1,10 +1,9 @@
 package dev.ordinal.cli.undo;
 
-import dev.ordinal.cli.print.AllocationKind;
 import dev.ordinal.cli.print.Stored;
+import dev.ordinal.client.Allocation;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Counter;
-import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Value;
 import java.io.BufferedInputStream;
@@ -99,7 +98,7 @@ final class DifferenceFile implements AutoCloseable {
       }
       case Value value -> {
         out.write(VALUE);
-        writeValue(value, side.stored().demands());
+        writeValue(value, side.stored().allocations());
       }
     }
     out.writeLong(side.lease());
@@ -118,22 +117,23 @@ final class DifferenceFile implements AutoCloseable {
     return stored == null ? null : new KeyContent(stored, in.readLong(), in.readLong());
   }
 
-  private void writeValue(Value value, List<Demand> allocations) throws IOException {
+  private void writeValue(Value value, List<Allocation> allocations) throws IOException {
     writeBytes(value.toBytes());
     out.write(allocations.size());
-    for (Demand each : allocations) {
-      out.writeUTF(AllocationKind.of(each).name());
+    for (Allocation each : allocations) {
+      out.writeUTF(each.kind().name());
       out.writeUTF(each.amounts().toString());
-      writeBytes(each.pools().getFirst().toBytes());
+      writeBytes(each.pool().toBytes());
     }
   }
 
   private static Stored readValue(DataInputStream in) throws IOException {
     Value value = Value.of(readBytes(in));
-    List<Demand> allocations = new ArrayList<>();
+    List<Allocation> allocations = new ArrayList<>();
     for (int left = in.readByte(); left > 0; left--) {
-      AllocationKind kind = AllocationKind.valueOf(in.readUTF());
-      allocations.add(kind.demand(Amounts.parse(in.readUTF()), Key.of(readBytes(in))));
+      Allocation.Kind kind = Allocation.Kind.valueOf(in.readUTF());
+      Amounts amounts = Amounts.parse(in.readUTF());
+      allocations.add(new Allocation(Key.of(readBytes(in)), amounts, kind));
     }
     return Stored.of(value).holding(allocations);
   }

@@ -1,9 +1,9 @@
 package dev.ordinal.cli.undo;
 
 import dev.ordinal.cli.print.Stored;
+import dev.ordinal.client.Allocation;
 import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
-import dev.ordinal.client.Demand;
 import dev.ordinal.client.Internals;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Pool;
@@ -75,33 +75,36 @@ public record KeyContent(Stored stored, long lease, long ttlMillis) {
     return isName(side) ? null : side;
   }
 
-  /** Each as the demand that makes it, which has one candidate. */
-  static List<Demand> allocations(@Nullable KeyContent side) {
-    return side == null ? List.of() : side.stored.demands();
+  static List<Allocation> allocations(@Nullable KeyContent side) {
+    return side == null ? List.of() : side.stored.allocations();
   }
 
   static List<Key> heldPools(@Nullable KeyContent side) {
-    return allocations(side).stream().map(each -> each.pools().getFirst()).toList();
+    return allocations(side).stream().map(Allocation::pool).toList();
   }
 
   /** What {@code side} holds of one pool. */
-  static List<Demand> heldOf(Key pool, @Nullable KeyContent side) {
-    return allocations(side).stream().filter(each -> each.pools().contains(pool)).toList();
+  static List<Allocation> heldOf(Key pool, @Nullable KeyContent side) {
+    return allocations(side).stream().filter(each -> each.pool().equals(pool)).toList();
+  }
+
+  static boolean isReservation(Allocation held) {
+    return held.kind() == Allocation.Kind.RESERVATION;
   }
 
   static boolean reserves(@Nullable KeyContent side) {
-    return allocations(side).stream().anyMatch(Demand::isReserving);
+    return allocations(side).stream().anyMatch(KeyContent::isReservation);
   }
 
   /** {@code side} with other allocations. Only a value has any. */
-  static @Nullable KeyContent holding(@Nullable KeyContent side, List<Demand> held) {
+  static @Nullable KeyContent holding(@Nullable KeyContent side, List<Allocation> held) {
     return side != null && side.stored.isValue()
         ? new KeyContent(side.stored.holding(held), side.lease, side.ttlMillis)
         : side;
   }
 
-  static List<Demand> withoutReservations(@Nullable KeyContent side) {
-    return allocations(side).stream().filter(Predicate.not(Demand::isReserving)).toList();
+  static List<Allocation> withoutReservations(@Nullable KeyContent side) {
+    return allocations(side).stream().filter(Predicate.not(KeyContent::isReservation)).toList();
   }
 
   /** Two times to live are the same, because a row does not tell their length. */

@@ -1,5 +1,6 @@
 package dev.ordinal.cli.undo;
 
+import dev.ordinal.client.Allocation;
 import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Demand;
@@ -59,7 +60,7 @@ record KeyWrite(KeyDifference difference, Map<Key, PoolPlan> plans) {
   boolean sharesReservation() {
     return KeyContent.allocations(difference.after()).stream()
         .anyMatch(
-            each -> each.isReserving() && planOf(each.pools().getFirst()).reserving().isShared());
+            each -> KeyContent.isReservation(each) && planOf(each.pool()).reserving().isShared());
   }
 
   /** {@code rounding} is applied to the time to live of a key that expires without a lease. */
@@ -169,18 +170,19 @@ record KeyWrite(KeyDifference difference, Map<Key, PoolPlan> plans) {
     return Operation.allocate(difference.key(), value, tenure, demands);
   }
 
-  private Demand demand(Demand wanted) {
-    Key pool = wanted.pools().getFirst();
+  private Demand demand(Allocation wanted) {
+    Key pool = wanted.pool();
     boolean exceeds =
         planOf(pool).exceeded().stream().anyMatch(name -> wanted.amounts().get(name) > 0);
-    return exceeds && !wanted.isReserving() && !keeps(pool) ? wanted.forced() : wanted;
+    Demand demand = wanted.demand();
+    return exceeds && !demand.isReserving() && !keeps(pool) ? demand.forced() : demand;
   }
 
   /** A row may keep its part without forcing or opening the pool, which need the right to write. */
   private boolean keeps(Key pool) {
-    List<Demand> held = KeyContent.heldOf(pool, difference.before());
+    List<Allocation> held = KeyContent.heldOf(pool, difference.before());
     return held.stream()
-        .filter(each -> !each.isReserving())
+        .filter(each -> !KeyContent.isReservation(each))
         .toList()
         .equals(KeyContent.heldOf(pool, difference.after()));
   }
@@ -201,11 +203,8 @@ record KeyWrite(KeyDifference difference, Map<Key, PoolPlan> plans) {
     for (Operation operation : operations) {
       bytes += OVERHEAD_BYTES + 2L * operation.key().toBytes().length;
     }
-    for (Demand each : KeyContent.allocations(difference.after())) {
-      bytes +=
-          OVERHEAD_BYTES
-              + each.pools().getFirst().toBytes().length
-              + each.amounts().toString().length();
+    for (Allocation each : KeyContent.allocations(difference.after())) {
+      bytes += OVERHEAD_BYTES + each.pool().toBytes().length + each.amounts().toString().length();
     }
     return bytes;
   }

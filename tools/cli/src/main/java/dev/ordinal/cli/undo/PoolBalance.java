@@ -1,7 +1,7 @@
 package dev.ordinal.cli.undo;
 
+import dev.ordinal.client.Allocation;
 import dev.ordinal.client.Amounts;
-import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Pool;
 import java.math.BigInteger;
@@ -74,11 +74,13 @@ final class PoolBalance {
 
   /** Adds the difference of a row. */
   void add(KeyDifference row) {
-    List<Demand> freed = KeyContent.heldOf(key, row.before());
-    List<Demand> taken = KeyContent.heldOf(key, row.after());
+    List<Allocation> freed = KeyContent.heldOf(key, row.before());
+    List<Allocation> taken = KeyContent.heldOf(key, row.after());
     Map<String, BigInteger> gain = new TreeMap<>();
-    freed.forEach(each -> sum(each.isReserving() ? standing : gain, each.amounts(), -1));
-    taken.forEach(each -> sum(each.isReserving() ? reserving : gain, each.amounts(), 1));
+    freed.forEach(
+        each -> sum(KeyContent.isReservation(each) ? standing : gain, each.amounts(), -1));
+    taken.forEach(
+        each -> sum(KeyContent.isReservation(each) ? reserving : gain, each.amounts(), 1));
     allocations += taken.size() - freed.size();
     gain.forEach((dimension, amount) -> {
       use.merge(dimension, amount, BigInteger::add);
@@ -89,13 +91,13 @@ final class PoolBalance {
         leaving.merge(dimension, amount.negate(), BigInteger::add);
       }
     });
-    if (taken.stream().anyMatch(Demand::isExclusive)) {
+    if (taken.stream().anyMatch(each -> each.kind() == Allocation.Kind.NAME)) {
       namer = row.key();
     }
-    if (!taken.stream().allMatch(Demand::isExclusive)) {
+    if (!taken.stream().allMatch(each -> each.kind() == Allocation.Kind.NAME)) {
       taker = row.key();
     }
-    if (taken.stream().anyMatch(Demand::isReserving)) {
+    if (taken.stream().anyMatch(KeyContent::isReservation)) {
       reserver = row.key();
       reservingRows++;
     }

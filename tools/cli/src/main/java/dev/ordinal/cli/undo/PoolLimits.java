@@ -15,7 +15,7 @@ public final class PoolLimits {
 
   /** Throws {@link IllegalArgumentException} if the store would refuse {@code line}. */
   public static void check(RowLines.Line line) {
-    require(line.key(), "allocations", line.stored().demands().size(), Demand.PER_ROW_MAX);
+    require(line.key(), "allocations", line.stored().allocations().size(), Demand.PER_ROW_MAX);
     Pool pool = line.stored().pool();
     if (pool != null) {
       checkPool(line.key(), pool);

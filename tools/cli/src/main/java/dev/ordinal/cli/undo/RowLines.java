@@ -1,7 +1,8 @@
 package dev.ordinal.cli.undo;
 
-import dev.ordinal.cli.print.AllocationKind;
+import dev.ordinal.cli.print.Shown;
 import dev.ordinal.cli.print.Stored;
+import dev.ordinal.client.Allocation;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Demand;
@@ -51,19 +52,17 @@ public final class RowLines {
   public record Line(Key key, Stored stored, boolean expires, OptionalLong ttlMillis) {
     /** Whether it is a pool, or has allocations. */
     public boolean usesPools() {
-      return stored.pool() != null || !stored.demands().isEmpty();
+      return stored.pool() != null || !stored.allocations().isEmpty();
     }
 
     /** The same line, with other names for the pools of its allocations. */
     public Line withPools(UnaryOperator<Key> rename) {
-      if (stored.demands().isEmpty()) {
+      if (stored.allocations().isEmpty()) {
         return this;
       }
-      List<Demand> renamed =
-          stored.demands().stream()
-              .map(each ->
-                  AllocationKind.of(each)
-                      .demand(each.amounts(), rename.apply(each.pools().getFirst())))
+      List<Allocation> renamed =
+          stored.allocations().stream()
+              .map(each -> new Allocation(rename.apply(each.pool()), each.amounts(), each.kind()))
               .toList();
       return new Line(key, stored.holding(renamed), expires, ttlMillis);
     }
@@ -215,7 +214,7 @@ public final class RowLines {
     return line.has("pool") ? pool(line.get("pool")) : Stored.of(counter(line.get("counter")));
   }
 
-  private static List<Demand> allocations(JsonNode list) {
+  private static List<Allocation> allocations(JsonNode list) {
     if (!list.isArray() || list.size() > Demand.PER_ROW_MAX) {
       throw new IllegalArgumentException(
           "allocations must be a list of at most %d objects, but is %s"
@@ -224,22 +223,24 @@ public final class RowLines {
     return list.valueStream().map(RowLines::allocation).toList();
   }
 
-  private static Demand allocation(JsonNode node) {
+  private static Allocation allocation(JsonNode node) {
     requireOnly(node, "an allocation", List.of("pool", "amounts", "kind"));
     Key pool = Key.of(bytes(node.path("pool"), "the pool"));
-    AllocationKind kind = node.has("kind") ? kind(node.get("kind")) : AllocationKind.ORDINARY;
-    boolean isName = kind == AllocationKind.NAME;
+    Allocation.Kind kind = node.has("kind") ? kind(node.get("kind")) : Allocation.Kind.ORDINARY;
+    boolean isName = kind == Allocation.Kind.NAME;
     Amounts amounts = isName ? amountsIfAny(node, "amounts") : amounts(node, "amounts");
     if (isName && !amounts.equals(Amounts.NONE)) {
       throw new IllegalArgumentException(
           "the name %s cannot have amounts, but has %s".formatted(pool, amounts));
     }
-    return kind.demand(amounts, pool);
+    Allocation allocation = new Allocation(pool, amounts, kind);
+    Demand _ = allocation.demand(); // It refuses a reservation without amounts.
+    return allocation;
   }
 
-  private static AllocationKind kind(JsonNode kind) {
-    return Stream.of(AllocationKind.values())
-        .filter(each -> kind.isString() && kind.stringValue().equals(each.field()))
+  private static Allocation.Kind kind(JsonNode kind) {
+    return Stream.of(Allocation.Kind.values())
+        .filter(each -> kind.isString() && kind.stringValue().equals(Shown.field(each)))
         .findFirst()
         .orElseThrow(() ->
             new IllegalArgumentException(

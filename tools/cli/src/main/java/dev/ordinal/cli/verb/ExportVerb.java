@@ -16,6 +16,7 @@ import dev.ordinal.cli.undo.PastRows;
 import dev.ordinal.cli.undo.RowBatches;
 import dev.ordinal.cli.undo.RowComparison;
 import dev.ordinal.cli.undo.RowProgress;
+import dev.ordinal.client.Allocation;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
@@ -119,8 +120,8 @@ public final class ExportVerb extends StoreVerb {
 
   private Line line(Row row, LeaseTrace trace) {
     KeyRange range = RowComparison.under(prefix);
-    if (!row.demands().stream()
-        .allMatch(each -> each.isExclusive() || range.contains(each.pools().getFirst()))) {
+    if (!row.allocations().stream()
+        .allMatch(each -> each.kind() == Allocation.Kind.NAME || range.contains(each.pool()))) {
       dependent.add(row.key());
     }
     boolean expires = row.lease().isPresent() || row.hasTimeToLive();

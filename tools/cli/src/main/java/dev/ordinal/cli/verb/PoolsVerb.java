@@ -2,11 +2,10 @@ package dev.ordinal.cli.verb;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordinal.cli.ExitCode;
-import dev.ordinal.cli.print.AllocationKind;
 import dev.ordinal.cli.print.Printer;
 import dev.ordinal.cli.print.Shown;
 import dev.ordinal.cli.undo.RowComparison;
-import dev.ordinal.client.Demand;
+import dev.ordinal.client.Allocation;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
@@ -111,16 +110,16 @@ public final class PoolsVerb extends StoreVerb {
     KeyRange range = rows == null ? KeyRange.all() : RowComparison.under(rows);
     try (Stream<Row> holders = client.holders(pool, range)) {
       holders.forEach(row ->
-          row.demands().stream()
-              .filter(each -> each.pools().contains(pool))
+          row.allocations().stream()
+              .filter(each -> each.pool().equals(pool))
               .forEach(each -> printAllocation(row.key(), each, table, out)));
     }
   }
 
-  private void printAllocation(Key row, Demand held, Table table, Printer out) {
+  private void printAllocation(Key row, Allocation held, Table table, Printer out) {
     found++;
-    Key pool = held.pools().getFirst();
-    String kind = AllocationKind.of(held).field();
+    Key pool = held.pool();
+    String kind = Shown.field(held.kind());
     if (out.isJson()) {
       Shown.Bytes key = Shown.Bytes.of(pool.toBytes());
       out.writeLine(
