@@ -8,8 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -41,13 +39,8 @@ public final class Planner {
   /** For what was placed last: most often the next task is of the same kind. */
   private @Nullable Ranking ranking;
 
-  /** Likewise for the last task that found no place. Any change of the fleet discards it. */
-  private @Nullable Failure failure;
-
   /** Only if the fleet's cache lends none. */
   private @Nullable Packer packer;
-
-  private record Failure(Ranking.Criteria criteria, Decision.Nowhere decision) {}
 
   public Planner(Collection<Instance> instances, RandomGenerator chance) {
     this(Fleet.of(instances), chance);
@@ -82,7 +75,6 @@ public final class Planner {
 
   private void know(Instance instance) {
     fleet = fleet.with(instance);
-    failure = null;
   }
 
   /**
@@ -91,11 +83,6 @@ public final class Planner {
    */
   public void countTask(String id, String group) {
     fleet.instance(id).ifPresent(instance -> know(instance.with(NOTHING, group)));
-  }
-
-  /** Finds the best instance for a task and reserves its place there. */
-  public Decision place(Need need, Rules rules) {
-    return place(need, rules, choice(rules));
   }
 
   /** The choice that the strategies of {@code rules} make. */
@@ -123,15 +110,8 @@ public final class Planner {
     }
   }
 
-  /** The same, but {@code choice} chooses, not the strategies of {@code rules}. */
-  public Decision place(Need need, Rules rules, Choice choice) {
-    return tryPlace(need, rules, choice)
-        .<Decision>map(Decision.Placed::new)
-        .orElseGet(() -> nowhere(need, rules));
-  }
-
   /**
-   * The same, but faster if there is no place, because it does not find out why.
+   * Reserves a task's place on the instance that {@code choice} chooses among those that fit.
    *
    * @return the instance as it was before
    */
@@ -289,43 +269,17 @@ public final class Planner {
     return now;
   }
 
-  /** The answer has an entry for every instance, so it is kept for the next task. */
-  private Decision nowhere(Need need, Rules rules) {
-    Ranking.Criteria criteria = Ranking.Criteria.of(need, rules);
-    Failure last = failure;
-    if (last != null && last.criteria().equals(criteria)) {
-      return last.decision();
-    }
-    Decision.Nowhere decision = nowhere(fleet.instances(), need, rules);
-    failure = new Failure(criteria, decision);
-    return decision;
-  }
-
-  private static Decision.Nowhere nowhere(List<Instance> instances, Need need, Rules rules) {
-    SortedMap<String, Obstacle> obstacles = new TreeMap<>();
-    for (Instance instance : instances) {
-      Obstacle obstacle = obstacle(instance, need, rules);
-      if (obstacle != null) {
-        obstacles.put(instance.id(), obstacle);
-      }
-    }
-    return new Decision.Nowhere(obstacles);
-  }
-
-  /** The same on one chosen instance, which the planner must know. */
-  public Decision placeOn(String id, Need need, Rules rules) {
+  /** Reserves a task's place on a known instance. Returns false if the task does not fit there. */
+  public boolean placeOn(String id, Need need, Rules rules) {
     Instance instance =
         fleet
             .instance(id)
             .orElseThrow(() -> new IllegalArgumentException("there is no instance " + id));
-    return obstacle(instance, need, rules) == null
-        ? placed(instance, need, rules)
-        : nowhere(List.of(instance), need, rules);
-  }
-
-  private Decision placed(Instance instance, Need need, Rules rules) {
-    know(instance.with(need, rules.group()));
-    return new Decision.Placed(instance);
+    boolean fits = obstacle(instance, need, rules) == null;
+    if (fits) {
+      know(instance.with(need, rules.group()));
+    }
+    return fits;
   }
 
   /** Why a task cannot go to {@code instance}; null if it can. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -57,9 +58,9 @@ class GangTest {
       int count = 1 + random.nextInt(10);
       Planner plain = new Planner(one, random);
       long placed =
-          Stream.generate(() -> plain.place(need, IN_RACK))
+          Stream.generate(() -> PlannerTest.place(plain, need, IN_RACK))
               .limit(count)
-              .filter(Decision.Placed.class::isInstance)
+              .filter(Optional::isPresent)
               .count();
       assertThat(new Gang(need, IN_RACK, count).placeable(one))
           .as("%s on %s", need, one)

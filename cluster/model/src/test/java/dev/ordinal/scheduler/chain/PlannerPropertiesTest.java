@@ -120,26 +120,19 @@ class PlannerPropertiesTest {
       Choice choice = random.nextInt(4) == 0 ? wrapped : own;
       planner
           .copy()
-          .place(
+          .tryPlace(
               model.need(),
               model.rules(),
               fitting -> {
                 assertThat(fitting).isEqualTo(model.fitting());
                 return Optional.of(fitting.getFirst());
               });
-      switch (planner.place(model.need(), model.rules(), choice)) {
-        case Decision.Placed(Instance chosen) -> {
-          assertThat(model.best(List.of())).contains(chosen);
-          planned.put(chosen.id(), chosen.with(model.need(), model.rules().group()));
-        }
-        case Decision.Nowhere(SortedMap<String, Obstacle> obstacles) -> {
-          assertThat(model.fitting()).isEmpty();
-          assertThat(obstacles.keySet()).isEqualTo(planned.keySet());
-          planned.forEach((id, instance) ->
-              assertThat(obstacles.get(id))
-                  .isEqualTo(Planner.obstacle(instance, model.need(), model.rules())));
-        }
-      }
+      Optional<Instance> chosen = planner.tryPlace(model.need(), model.rules(), choice);
+      assertThat(chosen.isEmpty()).isEqualTo(model.fitting().isEmpty());
+      chosen.ifPresent(instance -> {
+        assertThat(model.best(List.of())).contains(instance);
+        planned.put(instance.id(), instance.with(model.need(), model.rules().group()));
+      });
     }
 
     private void change() {
@@ -212,10 +205,9 @@ class PlannerPropertiesTest {
     for (List<Strategy> chain : List.of(List.<Strategy>of(), STRATEGIES.subList(0, 4))) {
       Map<String, Integer> chosen = new TreeMap<>();
       for (int trial = 0; trial < 3_000; trial++) {
-        Decision decision =
-            new Planner(fleet.caching(cache), random)
-                .place(SMALL, new Rules("web", List.of(), false, chain));
-        chosen.merge(((Decision.Placed) decision).instance().id(), 1, Integer::sum);
+        Planner planner = new Planner(fleet.caching(cache), random);
+        Rules rules = new Rules("web", List.of(), false, chain);
+        chosen.merge(PlannerTest.place(planner, SMALL, rules).orElseThrow().id(), 1, Integer::sum);
       }
       assertThat(chosen.values()).hasSize(10).allMatch(times -> times > 240 && times < 360);
     }
@@ -225,12 +217,13 @@ class PlannerPropertiesTest {
   void aPlanExaminesOnlyWhatHasChangedEvenForANewGroup() {
     CountingQuery query = new CountingQuery(false);
     Planner first = new Planner(large().caching(cache), new Random(1));
-    first.place(SMALL, new Rules("web", List.of(query), true, STRATEGIES.subList(0, 4)));
+    PlannerTest.place(
+        first, SMALL, new Rules("web", List.of(query), true, STRATEGIES.subList(0, 4)));
     query.calls = 0;
     Planner second = new Planner(first.fleet().with(idle(7, 2)).without("i8"), new Random(1));
     for (String group : List.of("web", "web", "new", "new")) {
       Rules rules = new Rules(group, List.of(query), true, STRATEGIES.subList(0, 4));
-      assertThat(second.place(SMALL, rules)).isInstanceOf(Decision.Placed.class);
+      assertThat(PlannerTest.place(second, SMALL, rules)).isPresent();
     }
     assertThat(query.calls).isLessThan(20);
   }
@@ -238,8 +231,10 @@ class PlannerPropertiesTest {
   @Test
   void aQueryOnAttributesIsEvaluatedOnceForEachSetOfThem() {
     CountingQuery query = new CountingQuery(true);
-    new Planner(large(), new Random(1))
-        .place(SMALL, new Rules("web", List.of(query), false, STRATEGIES.subList(0, 1)));
+    PlannerTest.place(
+        new Planner(large(), new Random(1)),
+        SMALL,
+        new Rules("web", List.of(query), false, STRATEGIES.subList(0, 1)));
     assertThat(query.calls).as("three zones, and the chosen instance").isEqualTo(4);
   }
 

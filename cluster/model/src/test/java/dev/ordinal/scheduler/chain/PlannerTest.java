@@ -10,7 +10,6 @@ import dev.ordinal.scheduler.chain.Strategy.SpreadOverInstances;
 import dev.ordinal.scheduler.query.InstanceQuery;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
@@ -60,14 +59,13 @@ class PlannerTest {
   void anOwnChoiceSeesWhatFitsAndMayRatherWait() {
     List<Instance> instances = List.of(instance("full", 50, 'a'), instance("room", 150, 'a'));
     Planner planner = new Planner(instances, new Random(1));
-    assertThat(planner.place(SMALL, rules(), _ -> Optional.empty()))
-        .isEqualTo(new Decision.Nowhere(new TreeMap<>(Map.of("full", Obstacle.CPU))));
-    assertThat(planner.place(SMALL, rules(), fitting -> Optional.of(fitting.getLast())))
-        .isEqualTo(new Decision.Placed(instances.getLast()));
+    assertThat(planner.tryPlace(SMALL, rules(), _ -> Optional.empty())).isEmpty();
+    assertThat(planner.tryPlace(SMALL, rules(), fitting -> Optional.of(fitting.getLast())))
+        .contains(instances.getLast());
     assertThatIllegalArgumentException()
         .isThrownBy(() ->
             new Planner(instances, new Random(1))
-                .place(SMALL, rules(), _ -> Optional.of(instances.getFirst())))
+                .tryPlace(SMALL, rules(), _ -> Optional.of(instances.getFirst())))
         .withMessage("the task does not fit on full");
   }
 
@@ -101,18 +99,22 @@ class PlannerTest {
     List<Instance> instances = List.of(instance("1", 900, 'a'), instance("2", 900, 'a'));
     Rules distinct = new Rules("group", List.of(), true, List.of());
     Planner planner = new Planner(instances, new Random(1));
-    assertThat(planner.place(SMALL, distinct)).isInstanceOf(Decision.Placed.class);
-    assertThat(planner.place(SMALL, distinct)).isInstanceOf(Decision.Placed.class);
-    assertThat(planner.place(SMALL, distinct))
-        .isEqualTo(nowhere("1", Obstacle.DISTINCT_INSTANCE, "2", Obstacle.DISTINCT_INSTANCE));
+    assertThat(place(planner, SMALL, distinct)).isPresent();
+    assertThat(place(planner, SMALL, distinct)).isPresent();
+    assertThat(place(planner, SMALL, distinct)).isEmpty();
+    assertThat(planner.fleet().instances())
+        .allMatch(each -> Planner.obstacle(each, SMALL, distinct) == Obstacle.DISTINCT_INSTANCE);
   }
 
   @Test
   void aPortIsTakenByTheFirstWhoAsksForIt() {
     Planner planner = new Planner(List.of(instance("1", 900, 'a')), new Random(1));
     Need web = new Need(1, 1, List.of(HTTP), List.of());
-    assertThat(planner.place(web, rules())).isInstanceOf(Decision.Placed.class);
-    assertThat(planner.place(web, rules())).isEqualTo(nowhere("1", Obstacle.PORTS));
+    assertThat(place(planner, web, rules())).isPresent();
+    assertThat(place(planner, web, rules())).isEmpty();
+    assertThat(planner.placeOn("1", web, rules())).isFalse();
+    assertThat(Planner.obstacle(planner.fleet().instances().getFirst(), web, rules()))
+        .isEqualTo(Obstacle.PORTS);
   }
 
   @ParameterizedTest
@@ -151,14 +153,6 @@ class PlannerTest {
         .isEqualTo(obstacle);
   }
 
-  private static Decision.Nowhere nowhere(Object... obstacles) {
-    SortedMap<String, Obstacle> byInstance = new TreeMap<>();
-    for (int i = 0; i < obstacles.length; i += 2) {
-      byInstance.put((String) obstacles[i], (Obstacle) obstacles[i + 1]);
-    }
-    return new Decision.Nowhere(byInstance);
-  }
-
   private static Rules rules(Strategy... strategies) {
     return new Rules("group", List.of(), false, List.of(strategies));
   }
@@ -167,9 +161,13 @@ class PlannerTest {
     Planner planner = new Planner(instances, new Random(1));
     List<Instance> placed = new ArrayList<>();
     for (int i = 0; i < tasks; i++) {
-      placed.add(((Decision.Placed) planner.place(SMALL, rules)).instance());
+      placed.add(place(planner, SMALL, rules).orElseThrow());
     }
     return placed;
+  }
+
+  static Optional<Instance> place(Planner planner, Need need, Rules rules) {
+    return planner.tryPlace(need, rules, planner.choice(rules));
   }
 
   private static Instance instance(String id, long cpu, char zone) {

@@ -7,7 +7,6 @@ import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.reservation.Slot;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.waiting.WaitReason;
-import dev.ordinal.scheduler.chain.Decision;
 import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Gang;
 import dev.ordinal.scheduler.chain.GangPlanner;
@@ -302,7 +301,7 @@ final class QueuePlacement implements Rivals.Launches {
     Shape shape = turn.work().shape();
     for (String id : found.others) {
       lent.take(id, entry);
-      if (planner.placeOn(id, shape.need(), entry.rules()) instanceof Decision.Nowhere) {
+      if (!planner.placeOn(id, shape.need(), entry.rules())) {
         planner = new Planner(fleet().with(lent.masked(id)), chance); // The room is lent.
       }
       changedInstances.computeIfPresent(id, (_, _) -> fleet().instance(id).orElseThrow());
