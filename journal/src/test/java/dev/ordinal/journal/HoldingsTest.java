@@ -2,7 +2,6 @@ package dev.ordinal.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.journal.codec.CommandEncoder;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.state.Head;
@@ -107,8 +106,7 @@ class HoldingsTest {
   }
 
   private void apply(Command... commands) {
-    List<byte[]> encoded = Stream.of(commands).map(CommandEncoder::encode).toList();
-    assertThat(journal.applyEncoded(journal.head().slot().slot() + 1, Digest.START, encoded))
+    assertThat(journal.apply(journal.head().slot().slot() + 1, Digest.START, List.of(commands), 0))
         .doesNotHaveAnyElementsOfTypes(Outcome.Refused.class, Outcome.Malformed.class);
   }
 

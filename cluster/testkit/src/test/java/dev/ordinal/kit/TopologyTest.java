@@ -125,7 +125,7 @@ class TopologyTest {
         TaskTemplate.of(cluster.name(), cluster.catalog().usableDefinition("work"), rules, null);
     List<NewTask> planned =
         rackA.stream()
-            .map(id -> new NewTask(template, TaskTemplate.id(id, 0), new Where.Planned(id)))
+            .map(id -> new NewTask(template, TaskTemplate.id(id, 0), new Where.Planned(id, false)))
             .toList();
     cluster.define("large", 2_048, 10);
     cluster.call(

@@ -9,11 +9,6 @@ public sealed interface GroupOutcome {
     public Accepted {
       placements = List.copyOf(placements);
     }
-
-    /** An alternative that allocates nothing. */
-    public Accepted(int alternative) {
-      this(alternative, List.of());
-    }
   }
 
   record Rejected(Refusal refusal) implements GroupOutcome {}

@@ -10,14 +10,9 @@ import dev.ordinal.journal.transaction.Key;
  * @param lease the lease of the new version, see {@link Version}
  */
 public record Effect(Key key, KeyState state, long priorOrder, KeyAge age, long lease) {
-  /** An effect without a lease. */
-  public Effect(Key key, KeyState state, long priorOrder, KeyAge age) {
-    this(key, state, priorOrder, age, Version.NO_LEASE);
-  }
-
-  /** An effect without an age, as before feature level 0.2. */
+  /** An effect without an age and a lease, as before feature level 0.2. */
   public Effect(Key key, KeyState state, long priorOrder) {
-    this(key, state, priorOrder, KeyAge.UNKNOWN);
+    this(key, state, priorOrder, KeyAge.UNKNOWN, Version.NO_LEASE);
   }
 
   /** What the key holds after the transaction at {@code order}. */

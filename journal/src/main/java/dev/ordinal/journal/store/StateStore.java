@@ -8,7 +8,6 @@ import dev.ordinal.journal.state.SessionHeader;
 import dev.ordinal.journal.state.StateView;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -39,15 +38,6 @@ public interface StateStore extends StateView, AutoCloseable {
 
   /** The version of {@code key} in the state at {@code order}; null if it did not exist then. */
   @Nullable Version get(Key key, long order);
-
-  /** Calls {@link #get(Key, long)} for each key, in order. */
-  default List<@Nullable Version> get(List<Key> keys, long order) {
-    List<@Nullable Version> versions = new ArrayList<>(keys.size());
-    for (Key key : keys) {
-      versions.add(get(key, order));
-    }
-    return versions;
-  }
 
   /** Returns a page of the keys in {@code range} at {@code order}, ascending. */
   ScanPage scan(KeyRange range, long order, PageLimit limit);

@@ -1,7 +1,6 @@
 package dev.ordinal.journal.transaction;
 
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -49,27 +48,6 @@ public sealed interface Step permits Operation, Step.Update, Step.Branch {
       if (step instanceof Branch branch) {
         addAll(branch.then(), all);
         addAll(branch.otherwise(), all);
-      }
-    }
-  }
-
-  /**
-   * The writes on {@code path}, in order.
-   *
-   * @param path for each branch that is reached, depth first, whether it takes {@code then}
-   */
-  static List<Step> taken(List<Step> steps, List<Boolean> path) {
-    List<Step> writes = new ArrayList<>();
-    addTaken(steps, path.iterator(), writes);
-    return writes;
-  }
-
-  private static void addTaken(List<Step> steps, Iterator<Boolean> path, List<Step> writes) {
-    for (Step step : steps) {
-      if (step instanceof Branch branch) {
-        addTaken(path.next() ? branch.then() : branch.otherwise(), path, writes);
-      } else {
-        writes.add(step);
       }
     }
   }

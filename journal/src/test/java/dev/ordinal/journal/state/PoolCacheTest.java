@@ -31,7 +31,8 @@ final class PoolCacheTest {
     for (long order = 1; order <= 3_000; order++) {
       Key key = someKey();
       boolean existed = newest.containsKey(key) && newest.get(key).state().exists();
-      Effect effect = new Effect(key, someState(), existed ? 1 : 0, new KeyAge(1, order));
+      Effect effect =
+          new Effect(key, someState(), existed ? 1 : 0, new KeyAge(1, order), Version.NO_LEASE);
       cache.apply(effect, order);
       newest.put(key, effect.version(order));
 

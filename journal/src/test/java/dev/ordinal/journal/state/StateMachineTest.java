@@ -145,7 +145,7 @@ final class StateMachineTest {
             new Outcome.Committed(
                 2,
                 List.of(
-                    new GroupOutcome.Accepted(0),
+                    new GroupOutcome.Accepted(0, List.of()),
                     new GroupOutcome.Rejected(new Refusal.Bound(NODE, 200, 400)))));
     assertThat(apply(transaction(Policy.ALL, claim, claim))).isInstanceOf(Outcome.Refused.class);
     assertThat(store.latest(NODE))
@@ -167,7 +167,7 @@ final class StateMachineTest {
                 .toList());
 
     assertThat(apply(transaction(Policy.ALL, anyPort)))
-        .isEqualTo(new Outcome.Committed(2, List.of(new GroupOutcome.Accepted(1))));
+        .isEqualTo(new Outcome.Committed(2, List.of(new GroupOutcome.Accepted(1, List.of()))));
   }
 
   @Test
@@ -282,7 +282,7 @@ final class StateMachineTest {
   }
 
   private static Outcome committed(long order) {
-    return new Outcome.Committed(order, List.of(new GroupOutcome.Accepted(0)));
+    return new Outcome.Committed(order, List.of(new GroupOutcome.Accepted(0, List.of())));
   }
 
   private static Outcome refused(long currentOrder, Refusal refusal) {

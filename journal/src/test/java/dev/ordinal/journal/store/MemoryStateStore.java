@@ -110,11 +110,6 @@ public final class MemoryStateStore implements StateStore {
   }
 
   @Override
-  public synchronized List<@Nullable Version> get(List<Key> keys, long order) {
-    return keys.stream().<@Nullable Version>map(key -> get(key, order)).toList();
-  }
-
-  @Override
   public synchronized ScanPage scan(KeyRange range, long order, PageLimit limit) {
     NavigableMap<Key, NavigableMap<Long, Version>> selected =
         range.end() == null

@@ -86,7 +86,6 @@ class UnreadableBlockTest {
     try (RocksStateStore store = RocksStateStore.open(dir, RandomSlots.OWNER, StateMemory.SMALL)) {
       for (int time = 0; time < 2; time++) {
         assertNoneIsAbsent(keys, key -> store.get(key, 1));
-        assertNoneIsAbsent(keys, key -> store.get(List.of(key, Key.of("none")), 1).getFirst());
         assertNoneIsAbsent(keys, store::latest);
         assertNoneIsAbsent(keys, key -> first(store, key));
       }

@@ -365,7 +365,9 @@ class ValueLayoutIT {
       assertThat(tenth.scan(KeyRange.EVERYTHING, order, EVERYTHING))
           .isEqualTo(ample.scan(KeyRange.EVERYTHING, order, EVERYTHING));
       List<Key> all = IntStream.range(0, keys).mapToObj(key -> Key.of("k" + key)).toList();
-      assertThat(tenth.get(all, order)).isEqualTo(ample.get(all, order));
+      for (Key key : all) {
+        assertThat(tenth.get(key, order)).isEqualTo(ample.get(key, order));
+      }
     }
   }
 

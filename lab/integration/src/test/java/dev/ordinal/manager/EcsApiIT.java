@@ -263,7 +263,8 @@ class EcsApiIT {
     try (OrdinalClient client = OrdinalClient.connect(manager.storeAddresses());
         ClusterStore store = new ClusterStore(client)) {
       PlacementExplanation explanation =
-          PlacementExplanation.of(store.current(), "fleet", "web", List.of());
+          PlacementExplanation.of(
+              store.current(), "fleet", store.current().usableDefinition("web"), List.of());
       assertThat(explanation.counts()).containsKey("AGENT");
       assertThat(explanation.counts().values().stream().mapToInt(Integer::intValue).sum())
           .isEqualTo(explanation.reasons().size());

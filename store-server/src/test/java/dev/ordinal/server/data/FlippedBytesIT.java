@@ -16,6 +16,7 @@ import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.store.StateMemory;
+import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Value;
 import dev.ordinal.proto.store.v1.Guard;
@@ -195,10 +196,11 @@ class FlippedBytesIT {
           .extracting(Version::state)
           .isEqualTo(expected);
     });
-    List<byte[]> thefts = CONTENT.keySet().stream().map(FlippedBytesIT::theft).toList();
+    List<Command> thefts =
+        CONTENT.keySet().stream().map(FlippedBytesIT::theft).map(CommandCodec::decode).toList();
     Head present = journal.head();
     List<Outcome> outcomes =
-        journal.applyEncoded(present.slot().slot() + 1, present.slot().digest(), thefts);
+        journal.apply(present.slot().slot() + 1, present.slot().digest(), thefts, 0);
     assertThat(outcomes).hasSize(LOCKS).allMatch(Outcome.Refused.class::isInstance);
   }
 

@@ -98,11 +98,6 @@ public final class Webhook implements AutoCloseable {
         usual.timeouts());
   }
 
-  /** What it serves at {@code /metrics}. */
-  public WebhookMetrics metrics() {
-    return metrics;
-  }
-
   /** Drops the connection to the store, and makes a new one. Call it after replacing the store. */
   public void reconnect() {
     store.reconnect();

@@ -24,10 +24,6 @@ public final class WireWriter {
   private byte[] buffer = new byte[SPARE_BYTES];
   private int size;
 
-  int size() {
-    return size;
-  }
-
   /** A field of the type {@code uint32} or {@code uint64}, or an enum. */
   public void unsigned(int field, long value) {
     tag(field, WireFormat.WIRETYPE_VARINT);

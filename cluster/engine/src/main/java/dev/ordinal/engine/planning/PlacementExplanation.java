@@ -42,15 +42,9 @@ public record PlacementExplanation(
   /**
    * Explains the placement of a new task in the given state.
    *
+   * @param known may differ from the stored definition
    * @param constraints in addition to those of the definition
-   * @throws dev.ordinal.manager.model.EcsException if there is no such cluster or definition
    */
-  public static PlacementExplanation of(
-      Catalog seen, String cluster, String definition, List<PlacementConstraint> constraints) {
-    return of(seen, seen.activeCluster(cluster), seen.usableDefinition(definition), constraints);
-  }
-
-  /** The same for a definition that may differ from the stored one. */
   public static PlacementExplanation of(
       Catalog seen, String cluster, TaskDefinition known, List<PlacementConstraint> constraints) {
     List<InstanceState> instances = seen.instanceStates(cluster);

@@ -63,9 +63,5 @@ public sealed interface Where {
    * @param isFixed whether the item waits instead, because its tasks were told this instance, or
    *     other capacity may be a rival's
    */
-  record Planned(String instance, boolean isFixed) implements Where {
-    public Planned(String instance) {
-      this(instance, false);
-    }
-  }
+  record Planned(String instance, boolean isFixed) implements Where {}
 }

@@ -129,11 +129,6 @@ public record Job(
     return implied;
   }
 
-  /** Returns the {@link #request}, by the name that it has in the row. */
-  public JobRequest wish() {
-    return request;
-  }
-
   /** Returns the name of the scheduler that places it. */
   public String scheduler() {
     return Objects.requireNonNullElse(customScheduler, SCHEDULER);

@@ -362,7 +362,7 @@ class ArchiveIT {
     TaskDefinition definition = cluster.catalog().usableDefinition("short");
     TaskTemplate template =
         TaskTemplate.of(CLUSTER, definition, PlacementRules.of("mine", definition), null);
-    Where where = new Where.Planned(cluster.instances().getFirst().id());
+    Where where = new Where.Planned(cluster.instances().getFirst().id(), false);
     WorkItem item =
         WorkItem.of("once", List.of(new NewTask(template, TaskTemplate.id("once", 0), where)));
     for (Class<?> result : List.of(ItemResult.Committed.class, ItemResult.Obsolete.class)) {

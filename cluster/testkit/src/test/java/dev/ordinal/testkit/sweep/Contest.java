@@ -11,7 +11,6 @@ import dev.ordinal.engine.repair.CounterRepair;
 import dev.ordinal.kit.SharingControl;
 import dev.ordinal.kit.Submission;
 import dev.ordinal.kit.TaskSpec;
-import dev.ordinal.manager.audit.LivenessAudit;
 import dev.ordinal.manager.audit.RuleViolation;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Charges;

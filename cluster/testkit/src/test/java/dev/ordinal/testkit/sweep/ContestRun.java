@@ -3,7 +3,6 @@ package dev.ordinal.testkit.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.kit.Submission;
-import dev.ordinal.manager.audit.LivenessAudit;
 import dev.ordinal.manager.audit.RuleViolation;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.model.Task;

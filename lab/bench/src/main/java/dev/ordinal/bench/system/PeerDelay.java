@@ -21,9 +21,6 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Relays on loopback that add a round trip to the traffic between replicas, as between zones. */
 public final class PeerDelay implements AutoCloseable {
-  /** Replicas reach each other directly. */
-  public static final PeerDelay NONE = new PeerDelay(Duration.ZERO);
-
   private static final int CHUNK_BYTES = 64 << 10;
   private static final int CHUNKS_MAX = 256;
 

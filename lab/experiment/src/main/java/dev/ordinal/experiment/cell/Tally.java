@@ -75,11 +75,6 @@ final class Tally {
     }
   }
 
-  /** The number of jobs that were placed or given up. */
-  int finished() {
-    return placedAfterMicros.size() + (int) abandoned;
-  }
-
   ClassFigures figures(long nowMicros) {
     double spanMicros = Math.max(1, nowMicros - beganMicros);
     long offered = came.stream().mapToLong(Integer::longValue).sum();

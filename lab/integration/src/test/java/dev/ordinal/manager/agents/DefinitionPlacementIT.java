@@ -155,7 +155,9 @@ class DefinitionPlacementIT {
         "an attribute is missing: ecs.capability.ordinal.task-network,"
             + " ecs.capability.docker-plugin.local, ecs.capability.efs";
     assertThat(failure(run("old", 1))).isEqualTo("ATTRIBUTE: " + missing);
-    assertThat(PlacementExplanation.of(store.current(), "old", "old", List.of()).details())
+    Catalog seen = store.current();
+    assertThat(
+            PlacementExplanation.of(seen, "old", seen.usableDefinition("old"), List.of()).details())
         .containsEntry(id, missing);
   }
 

@@ -1,10 +1,11 @@
-package dev.ordinal.manager.audit;
+package dev.ordinal.testkit.sweep;
 
-import dev.ordinal.common.Internal;
+import dev.ordinal.manager.audit.RuleViolation;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Preemptor;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.share.Resources;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -16,7 +17,6 @@ import java.util.stream.Stream;
  * @param order the order ID of the state
  * @param tasks all of one cluster, including those that have stopped
  */
-@Internal
 public record LivenessAudit(long order, List<Task> tasks) {
   public LivenessAudit {
     tasks = List.copyOf(tasks);
@@ -24,19 +24,20 @@ public record LivenessAudit(long order, List<Task> tasks) {
 
   /** W4: no task was preempted after {@code since}. */
   public List<RuleViolation> checkStable(Moment since) {
-    Findings found = new Findings(order);
+    List<RuleViolation> found = new ArrayList<>();
     for (Task task : tasks) {
       Moment told = task.progress().times().stoppingAt();
       if (Preemptor.hasDisplaced(task) && told != null && told.millis() > since.millis()) {
         found.add(
-            RuleViolation.Kind.STABLE,
-            "task %s of %s: %s",
-            task.id(),
-            task.group(),
-            String.valueOf(task.progress().stoppedReason()));
+            new RuleViolation(
+                order,
+                RuleViolation.Kind.STABLE,
+                "task %s of %s: %s"
+                    .formatted(
+                        task.id(), task.group(), String.valueOf(task.progress().stoppedReason()))));
       }
     }
-    return found.all();
+    return found;
   }
 
   /**
@@ -48,7 +49,7 @@ public record LivenessAudit(long order, List<Task> tasks) {
    */
   public List<RuleViolation> checkGuarantee(
       String share, Resources guarantee, Resources waiting, Function<Task, Resources> size) {
-    Findings found = new Findings(order);
+    List<RuleViolation> found = new ArrayList<>();
     Resources used =
         tasks.stream()
             .filter(task -> !task.progress().isToStop() && task.entitlement().share().equals(share))
@@ -62,26 +63,25 @@ public record LivenessAudit(long order, List<Task> tasks) {
         && guaranteed.stream()
             .allMatch(kind -> used.get(kind) + waiting.get(kind) <= guarantee.get(kind))) {
       found.add(
-          RuleViolation.Kind.GUARANTEE,
-          "the share %s uses %s of the guaranteed %s, and waits for %s",
-          share,
-          used,
-          guarantee,
-          waiting);
+          new RuleViolation(
+              order,
+              RuleViolation.Kind.GUARANTEE,
+              "the share %s uses %s of the guaranteed %s, and waits for %s"
+                  .formatted(share, used, guarantee, waiting)));
     }
-    return found.all();
+    return found;
   }
 
   /** W6: the gang with this group has started. */
   public List<RuleViolation> checkStarted(String gang) {
-    Findings found = new Findings(order);
+    List<RuleViolation> found = new ArrayList<>();
     if (tasks.stream().noneMatch(task -> task.group().equals(gang))) {
       found.add(
-          RuleViolation.Kind.STARVED,
-          "%s has not started, but %s other tasks have",
-          gang,
-          tasks.size());
+          new RuleViolation(
+              order,
+              RuleViolation.Kind.STARVED,
+              "%s has not started, but %s other tasks have".formatted(gang, tasks.size())));
     }
-    return found.all();
+    return found;
   }
 }
