@@ -15,7 +15,8 @@ public record Change(Key key, @Nullable Row row, OrderId priorOrder) {
     return row == null;
   }
 
-  /** The {@link Row#content} of the new version; null if the key was deleted.
+  /**
+   * The {@link Row#content} of the new version; null if the key was deleted.
    *
    * @throws IllegalStateException if the row {@linkplain Row#hasContent has no content}
    */

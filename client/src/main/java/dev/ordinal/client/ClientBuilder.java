@@ -105,7 +105,8 @@ public final class ClientBuilder {
 
   /**
    * Sends each transaction as a unary call instead of batching them on a stream. That is slower,
-   * but works through any gRPC proxy. {@link Outcome.Refused#groups} then has only the refused groups, so its indexes are not those of the transaction. Default: off.
+   * but works through any gRPC proxy. {@link Outcome.Refused#groups} then has only the refused
+   * groups, so its indexes are not those of the transaction. Default: off.
    */
   public ClientBuilder unary(boolean value) {
     this.unary = value;

@@ -65,7 +65,8 @@ public final class ConditionalTransaction {
     return new ConditionalTransaction(steps, labels, false);
   }
 
-  /** The transaction encoded as in {@code transaction.proto}, without a session, for the simulators.
+  /**
+   * The transaction encoded as in {@code transaction.proto}, without a session, for the simulators.
    *
    * @hidden
    */

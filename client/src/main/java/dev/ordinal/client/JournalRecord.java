@@ -14,7 +14,8 @@ import java.util.Optional;
  *     prefixes
  * @param digest a hash of the whole journal through this record
  * @param time when the leader accepted it, in milliseconds. It never falls from one record to the
- *     next, unless a clock was set back by more than a minute. It is empty for the oldest records of a store that began without times
+ *     next, unless a clock was set back by more than a minute. It is empty for the oldest records
+ *     of a store that began without times
  * @param caller an identity. Empty for an anonymous caller and for the store's own records. While
  *     access control is on, only subscribers with {@code admin} on all keys see it
  */

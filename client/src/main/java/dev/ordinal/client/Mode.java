@@ -7,7 +7,8 @@ public enum Mode {
   /** The whole store: no other transaction may have committed since. */
   JOURNAL,
   /**
-   * The whole store, since this client's previous transaction, which must have committed. Only {@link Transaction#afterPrevious()} sets it.
+   * The whole store, since this client's previous transaction, which must have committed. Only
+   * {@link Transaction#afterPrevious()} sets it.
    */
   AFTER_PREVIOUS
 }

@@ -8,7 +8,8 @@ import java.util.List;
  *
  * <p>A written key counts as read: the transaction conflicts if the key has changed since the
  * snapshot. {@link #asBlind} turns that check off for one operation. {@link Add}, {@link Claim},
- * {@link SetCapacity} and {@link DeleteHolders} never count as reads, because their effect does not depend on what else has changed.
+ * {@link SetCapacity} and {@link DeleteHolders} never count as reads, because their effect does not
+ * depend on what else has changed.
  *
  * <p>Operations apply in order, and each sees the effects of the earlier ones.
  */

@@ -110,11 +110,11 @@ public final class Row {
       throw new IllegalStateException(key + " is not a pool");
     }
     Pool known = pool;
- if (known == null) {
- known = PoolText.parse(value());
- pool = known;
- }
- return known;
+    if (known == null) {
+      known = PoolText.parse(value());
+      pool = known;
+    }
+    return known;
   }
 
   /** What the row holds of pools, in the order of its demands. */

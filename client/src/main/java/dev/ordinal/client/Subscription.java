@@ -10,7 +10,8 @@ public interface Subscription extends AutoCloseable {
 
   /**
    * Receives the records of a subscription in order and without gaps. Calls come one at a time, on
-   * the subscription's own thread. If a call throws, the same record is delivered again, after a pause of up to a second and without a limit.
+   * the subscription's own thread. If a call throws, the same record is delivered again, after a
+   * pause of up to a second and without a limit.
    */
   interface Handler {
     /** Receives the next record. */

@@ -110,8 +110,8 @@ public interface Writes<B extends Writes<B>> {
 
   /**
    * Makes {@code delta} of the claim of {@code lease} permanent. It releases that much of the claim
-   * and adds it again, so the counter's value stays. Give it the sign of the claim. Refused if the lease has ended. What exceeds the claim is added when the lease ends. Counts as two
-   * operations.
+   * and adds it again, so the counter's value stays. Give it the sign of the claim. Refused if the
+   * lease has ended. What exceeds the claim is added when the lease ends. Counts as two operations.
    */
   default B confirm(Key key, long delta, Lease lease) {
     return claim(key, Math.negateExact(delta), lease).add(key, delta);

@@ -84,8 +84,9 @@
  * }</pre>
  *
  * <p><b>A timeout is not a failure.</b> {@link dev.ordinal.client.Outcome.Unknown} may have taken
- * effect, or may still. Until the timeout, the client retries under the same number in its <em>session</em>, for which the store remembers outcomes, so the store applies the transaction at most once. {@link
- * dev.ordinal.client.OrdinalClient#queryOutcome} looks the outcome up later.
+ * effect, or may still. Until the timeout, the client retries under the same number in its
+ * <em>session</em>, for which the store remembers outcomes, so the store applies the transaction at
+ * most once. {@link dev.ordinal.client.OrdinalClient#queryOutcome} looks the outcome up later.
  *
  * <p><b>Operate.</b> {@link dev.ordinal.client.admin} has the calls for members, retention and
  * access rules.

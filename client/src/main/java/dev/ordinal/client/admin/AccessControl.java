@@ -3,7 +3,8 @@ package dev.ordinal.client.admin;
 import dev.ordinal.client.OrdinalException;
 import java.util.List;
 
-/** Reads and changes the access rules. Methods throw {@link OrdinalException} on failure.
+/**
+ * Reads and changes the access rules. Methods throw {@link OrdinalException} on failure.
  *
  * <pre>{@code
  * client.admin().access().change(

@@ -36,7 +36,8 @@ public interface Retention {
    * hold of the same name, which is how a hold is renewed.
    *
    * @param name 1 to 128 bytes
-   * @param lifetime by the store's clock, which stands still while no replica leads; zero: until it is released
+   * @param lifetime by the store's clock, which stands still while no replica leads; zero: until it
+   *     is released
    */
   RetentionStatus hold(String name, OrderId order, Duration lifetime);
 

@@ -20,6 +20,9 @@ final class GpuHealth {
   private static final Logger LOG = LoggerFactory.getLogger(GpuHealth.class);
   private static final Duration PAUSE = Duration.ofSeconds(10);
 
+  /** A driver that owes an answer for so long is not slow any more. */
+  private static final Duration HUNG_AFTER = Duration.ofMinutes(5);
+
   private final Host host;
   private final GpuDriver driver;
   private final List<String> ids;
@@ -130,6 +133,14 @@ final class GpuHealth {
     }
   }
 
+  /** Notes that a task has failed on these GPUs, which counts only if the driver hangs. */
+  synchronized void suspect(List<String> used) {
+    long now = host.nanoTime();
+    if (now - owedNanos.orElse(now) > HUNG_AFTER.toNanos()) {
+      verdicts.noteHang(used, now);
+    }
+  }
+
   /** Completes when the next check has ended. */
   synchronized CompletableFuture<Boolean> nextCheck() {
     return checked;
@@ -148,6 +159,11 @@ final class GpuHealth {
   /** See {@link GpuVerdicts#faults}. */
   synchronized SortedMap<String, String> faults(List<String> asked) {
     return verdicts.faults(asked);
+  }
+
+  /** See {@link GpuVerdicts#fatalFaults}. */
+  synchronized SortedMap<String, String> fatalFaults(List<String> asked) {
+    return verdicts.fatalFaults(asked);
   }
 
   /** See {@link GpuVerdicts#losses}. */

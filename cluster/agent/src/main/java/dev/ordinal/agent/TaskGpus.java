@@ -67,7 +67,7 @@ final class TaskGpus {
       return;
     }
     GpuHealth health = machine.get().health();
-    boolean _ = health.check(SHORT_PATIENCE);
+    boolean isCurrent = health.check(SHORT_PATIENCE);
     SortedMap<String, String> faults = health.faults(task.gpuIds(name));
     if (!faults.isEmpty()) {
       throw new StartFailed("CannotStartContainerError: " + describe(faults), blame(faults));
@@ -76,7 +76,7 @@ final class TaskGpus {
     if (runs.isEmpty()) {
       before = health.latest();
     }
-    sandbox.describeGpus(health.latest());
+    sandbox.describeGpus(isCurrent ? health.latest() : health.latest().outdated());
   }
 
   /** Watches a container that has started, until the jobs of {@code spawn} are interrupted. */
@@ -111,10 +111,13 @@ final class TaskGpus {
     }
     GpuHealth health = machine.get().health();
     if (faults == null) {
-      boolean _ =
-          health.faults(own).isEmpty()
-              && health.check(exit.isOwn() ? LONG_PATIENCE : SHORT_PATIENCE);
-      faults = health.faults(own);
+      if (health.faults(own).isEmpty()
+          && !health.check(exit.isOwn() ? LONG_PATIENCE : SHORT_PATIENCE)
+          && exit.isOwn()) {
+        health.suspect(own);
+      }
+      // A fault that spares running tasks does not explain a stop, such as at a time limit.
+      faults = exit.isOwn() ? health.faults(own) : health.fatalFaults(own);
     }
     return faults.isEmpty()
         ? explained(name, exit, health.latest())

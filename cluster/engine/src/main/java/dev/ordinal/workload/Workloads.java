@@ -1,16 +1,21 @@
 package dev.ordinal.workload;
 
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.FeatureRows;
+import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.VolumeHomes;
 import dev.ordinal.manager.model.Confinement;
+import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.placement.Needs;
 import dev.ordinal.manager.placement.PlacementRules;
 import dev.ordinal.manager.placement.ServiceDemand;
+import dev.ordinal.scheduler.chain.Planner;
 import dev.ordinal.scheduler.chain.Rules;
 import java.util.Comparator;
 import java.util.List;
@@ -117,6 +122,25 @@ public final class Workloads {
                       .rulesWith(FeatureRows.of(seen, service, task.startedBy())));
       case GANG, DAEMON -> Optional.empty();
     };
+  }
+
+  /** Returns whether the task's successor could run on an instance, once that has capacity. */
+  public boolean couldRestartOn(Task task, String instance) {
+    TaskDefinition definition = Charges.definition(seen, task).orElse(null);
+    ContainerInstance machine = seen.instance(cluster, instance).orElse(null);
+    if (definition == null || machine == null) {
+      return false;
+    }
+    Rules rules =
+        rulesOfRestart(task, definition)
+            .orElseGet(() -> PlacementRules.of(task.group(), definition));
+    return instance.equals(task.instanceId())
+        || rules.queriesLookAtTasks()
+        || Planner.obstacle(
+                InstanceState.empty(cluster, instance, machine).forPlacement(),
+                Needs.of(task, definition),
+                rules)
+            == null;
   }
 
   /** Returns the daemons of the cluster, the highest rank first. */

@@ -139,9 +139,9 @@ public final class Manager implements AutoCloseable {
   public static Manager start(Settings settings) {
     OrdinalClient client = OrdinalClient.builder(settings.store()).name("cluster-manager").build();
     Migration migration = new Migration(client, settings.stoppedKept());
- boolean hasAnswered;
- try {
- hasAnswered = migration.beforeStart();
+    boolean hasAnswered;
+    try {
+      hasAnswered = migration.beforeStart();
     } catch (EcsException refused) {
       client.close();
       throw refused;
@@ -149,10 +149,10 @@ public final class Manager implements AutoCloseable {
     Manager manager = new Manager(settings, client, Optional.empty());
     try {
       Catalog _ = manager.core.store().currentAtStart();
- if (!hasAnswered) {
- migration.beforeStart();
- }
- manager.core.recordVersion(manager.url);
+      if (!hasAnswered) {
+        migration.beforeStart();
+      }
+      manager.core.recordVersion(manager.url);
       manager.jobs = new SchedulerOnDemand(manager.core.store(), settings.realm());
       return manager;
     } catch (EcsException unreachable) {

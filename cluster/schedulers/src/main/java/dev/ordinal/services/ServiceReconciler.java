@@ -226,15 +226,15 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
       if (!explain(waits, targets) && next != Revisit.NEXT) {
         next = Revisit.SOON;
       }
-List<OutdatedImage> outdated = OutdatedImage.in(service, own);
-if (!storage.awaitsMount() || plan.state() != ServicePlan.State.STEADY) {
-monitor
-.complete(managed, plan)
-// A rollback has no better image to offer.
-.filter(_ -> outdated.isEmpty() || managed.latest().status() != Status.IN_PROGRESS)
-.ifPresentOrElse(steps::complete, () -> steps.settle(own, plan));
-}
-outdated.stream().limit(1).map(ServiceWarnings::of).forEach(events::tellOncePerDeployment);
+      List<OutdatedImage> outdated = OutdatedImage.in(service, own);
+      if (!storage.awaitsMount() || plan.state() != ServicePlan.State.STEADY) {
+        monitor
+            .complete(managed, plan)
+            // A rollback has no better image to offer.
+            .filter(_ -> outdated.isEmpty() || managed.latest().status() != Status.IN_PROGRESS)
+            .ifPresentOrElse(steps::complete, () -> steps.settle(own, plan));
+      }
+      outdated.stream().limit(1).map(ServiceWarnings::of).forEach(events::tellOncePerDeployment);
       return next;
     }
 

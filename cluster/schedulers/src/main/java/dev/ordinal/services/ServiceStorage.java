@@ -19,6 +19,7 @@ import dev.ordinal.services.plan.HomeReview;
 import dev.ordinal.services.plan.Homes;
 import dev.ordinal.services.plan.Situation;
 import dev.ordinal.services.plan.TargetPlan;
+import dev.ordinal.workload.Workloads;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -67,7 +68,9 @@ final class ServiceStorage {
 
   private void sort(Task task, DeadMount dead, MountRows mounts) {
     boolean isBound = service.isDaemon() || homes().bind(service);
-    if (mounts.isReplaceable(dead, id -> !isBound || id.equals(task.instanceId()))) {
+    Workloads workloads = new Workloads(seen, service.clusterName());
+    if (mounts.isReplaceable(
+        dead, id -> isBound ? id.equals(task.instanceId()) : workloads.couldRestartOn(task, id))) {
       leaving.put(task.id(), dead);
     } else {
       stranded.add(dead.describe(task));
@@ -161,8 +164,11 @@ final class ServiceStorage {
         : served;
   }
 
-  private static boolean hasNewVolume(VolumeHome home, @Nullable VolumeHome before) {
-    return before == null || !before.volumes().containsAll(home.volumes());
+  /** The volumes of a deleted service may have been deleted with it. */
+  private boolean hasNewVolume(VolumeHome home, @Nullable VolumeHome before) {
+    return before == null
+        || (before.predates(service) && !home.predates(service))
+        || !before.volumes().containsAll(home.volumes());
   }
 
   private static Notice announcement(VolumeHome home) {

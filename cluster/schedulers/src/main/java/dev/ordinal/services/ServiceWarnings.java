@@ -2,6 +2,7 @@ package dev.ordinal.services;
 
 import dev.ordinal.manager.model.OutdatedImage;
 import dev.ordinal.manager.model.ServerChecks;
+import dev.ordinal.services.plan.Health;
 import dev.ordinal.services.plan.TargetPlan.Stop;
 import java.util.List;
 
@@ -15,6 +16,7 @@ final class ServiceWarnings {
   /** In the wording of ECS. */
   static List<Notice> ofServers(List<Stop> stops) {
     return stops.stream()
+        .filter(stop -> stop.reason().equals(Health.FAILED_BALANCER_CHECKS))
         .map(Stop::task)
         .flatMap(task ->
             ServerChecks.failure(task).stream()

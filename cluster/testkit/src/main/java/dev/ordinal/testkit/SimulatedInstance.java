@@ -47,7 +47,7 @@ public final class SimulatedInstance {
 
   private SimulatedProcess startAgent() {
     SimulatedProcess own = loop.process("the agent of " + name());
-engine.mounts().serve(own);
+    engine.mounts().serve(own);
     Agent.Machine machine = engine.gpus().checked();
     Agent started = new Agent(managers.client(uplink, own), machine, engine, engine.identity());
     var _ =

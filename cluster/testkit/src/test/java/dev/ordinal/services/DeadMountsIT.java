@@ -138,6 +138,31 @@ class DeadMountsIT {
   }
 
   @Test
+  void theEndOfAServersOutageStopsNoTaskThatIsAboutToRecover() {
+    SimulatedInstance own = create("");
+    other(own).hangMount(ID, Duration.ofSeconds(150));
+    own.hangMount(ID, Duration.ofSeconds(210));
+    cluster.advance(Duration.ofMinutes(8));
+    assertThat(cluster.tasks()).hasSize(1).noneMatch(task -> task.progress().isToStop());
+  }
+
+  @Test
+  void aTaskStaysIfItsConstraintAllowsNoOtherProvider() {
+    SimulatedInstance own = cluster.instances().getFirst();
+    web.call(
+        "PutAttributes",
+        "{'attributes': [{'name': 'role', 'value': 'db', 'targetId': '%s'}]}".formatted(own.arn()));
+    SimulatedInstance _ =
+        create(
+            WatchedService.limits(0, 100)
+                + ", 'placementConstraints': [{'type': 'memberOf',"
+                + " 'expression': 'attribute:role == db'}]");
+    own.hangMount(ID, Duration.ofMinutes(4));
+    cluster.advance(Duration.ofMinutes(8));
+    assertThat(cluster.tasks()).hasSize(1).noneMatch(task -> task.progress().isToStop());
+  }
+
+  @Test
   void slowChecksAndShortOutagesMoveNothing() {
     SimulatedInstance own = create("");
     own.slowMount(ID, Duration.ofSeconds(50), Duration.ofSeconds(110));

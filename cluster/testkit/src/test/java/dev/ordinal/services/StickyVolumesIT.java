@@ -94,6 +94,7 @@ class StickyVolumesIT {
           'host': {'sourcePath': 'site_db'} | false | true
           'host': {'sourcePath': '/etc/site'} | true | false
           'host': {'sourcePath': '/var/run/docker.sock'} | false | false
+          'host': {'sourcePath': '/var/log'} | false | false
           'dockerVolumeConfiguration': {'scope': 'task'} | false | false
           'dockerVolumeConfiguration':{'scope':'shared','driverOpts':{'type':'nfs'}}|false|false
           """)

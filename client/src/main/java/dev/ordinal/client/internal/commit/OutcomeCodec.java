@@ -142,7 +142,10 @@ public final class OutcomeCodec {
 
   private static GroupOutcome group(dev.ordinal.proto.store.v1.GroupOutcome message) {
     return switch (message.getKindCase()) {
-      case ALTERNATIVE -> message.getAlternative() == 0 ? FIRST.getFirst() : new GroupOutcome.Accepted(message.getAlternative());
+      case ALTERNATIVE ->
+          message.getAlternative() == 0
+              ? FIRST.getFirst()
+              : new GroupOutcome.Accepted(message.getAlternative());
       case REFUSAL -> RefusalCodec.refusal(message.getRefusal());
       case KIND_NOT_SET -> new GroupOutcome.NotJudged();
     };

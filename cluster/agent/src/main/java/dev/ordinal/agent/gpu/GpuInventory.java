@@ -42,6 +42,11 @@ public record GpuInventory(List<GpuDevice> devices, State state, String complain
     return new GpuInventory(List.of(), state, complaint);
   }
 
+  /** The same devices, of which one may have been lost since. */
+  public GpuInventory outdated() {
+    return new GpuInventory(devices, SILENT.state, SILENT.complaint);
+  }
+
   /** Whether it says anything about the health of GPUs. */
   public boolean isConclusive() {
     return state != State.UNREADABLE && state != State.SILENT;

@@ -8,12 +8,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Decides from a series of answers which GPUs are broken. Only what the driver says counts, so
- * neither a failed program nor a slow answer changes a verdict. For one thread at a time.
+ * Decides from a series of answers which GPUs are broken. Neither a failed program nor a slow
+ * answer changes a verdict. For one thread at a time.
  */
 public final class GpuVerdicts {
   /** A fault must stay away for so long, and a fatal one must last so long to stop tasks. */
   private static final long STEADY_NANOS = Duration.ofSeconds(15).toNanos();
+
+  /** The time to stay away doubles, up to this, for a fault that returns within this time. */
+  private static final long RELAPSE_NANOS = Duration.ofMinutes(30).toNanos();
 
   private final List<String> ids;
 
@@ -21,7 +24,13 @@ public final class GpuVerdicts {
   private final Map<String, String> uuids = new TreeMap<>();
 
   private final Map<String, Finding> findings = new TreeMap<>();
+  private final Map<String, Recovery> recoveries = new TreeMap<>();
   private boolean hasHeard;
+
+  /**
+   * @param heldNanos how long the fault had to stay away
+   */
+  private record Recovery(long atNanos, long heldNanos) {}
 
   /**
    * @param sinceNanos when it became fatal, or ceased to be
@@ -46,12 +55,27 @@ public final class GpuVerdicts {
             old != null && old.isPresent && old.fault.isFatal() == fault.get().isFatal();
         long since = old != null && goesOn ? old.sinceNanos : nanos;
         findings.put(id, new Finding(fault.get(), since, nanos, true));
-      } else if (old != null && nanos - old.lastNanos < STEADY_NANOS) {
+      } else if (old != null && nanos - old.lastNanos < holdNanos(id, old)) {
         findings.put(id, new Finding(old.fault, old.sinceNanos, old.lastNanos, false));
-      } else {
+      } else if (old != null) {
+        recoveries.put(id, new Recovery(nanos, holdNanos(id, old)));
         findings.remove(id);
       }
     }
+  }
+
+  /** A GPU that fails only under load would otherwise take a victim every half minute. */
+  private long holdNanos(String id, Finding finding) {
+    Recovery last = recoveries.get(id);
+    return last == null || finding.sinceNanos - last.atNanos > RELAPSE_NANOS
+        ? STEADY_NANOS
+        : Math.min(2 * last.heldNanos, RELAPSE_NANOS);
+  }
+
+  /** Takes these GPUs out until the driver answers again. */
+  public void noteHang(List<String> suspects, long nanos) {
+    GpuFault fault = GpuFault.forNewTasks("a task has failed on it, and nvidia-smi hangs");
+    suspects.forEach(id -> findings.putIfAbsent(id, new Finding(fault, nanos, nanos, true)));
   }
 
   private Optional<GpuFault> faultIn(GpuInventory found, String id) {
@@ -74,6 +98,14 @@ public final class GpuVerdicts {
     findings.forEach((id, finding) -> reasons.put(id, finding.fault.reason()));
     reasons.keySet().retainAll(asked);
     return reasons;
+  }
+
+  /** Those of the {@link #faults} that also concern running tasks. */
+  public SortedMap<String, String> fatalFaults(List<String> asked) {
+    return faults(
+        asked.stream()
+            .filter(id -> findings.get(id) instanceof Finding found && found.fault.isFatal())
+            .toList());
   }
 
   /** Those of the {@link #faults} under which running tasks must stop. */

@@ -15,15 +15,20 @@ public record SmiAnswer(int code, String text) {
 
   private static final int INVALID_ARGUMENT = 2;
   private static final int NOT_SUPPORTED = 3;
-  private static final int NO_PERMISSION = 4;
+
   private static final int NOT_FOUND = 6;
   private static final int NO_POWER = 8;
+  private static final int NO_DRIVER = 9;
   private static final int INTERRUPT_ISSUE = 10;
+  private static final int NO_LIBRARY = 12;
   private static final int NOT_IMPLEMENTED = 13;
   private static final int CORRUPT_INFOROM = 14;
   private static final int LOST = 15;
-  private static final int KILLED_MIN = 129;
+  private static final int VERSIONS_DIFFER = 18;
   private static final int OTHER = 255;
+
+  private static final List<String> LOSSES =
+      List.of("No devices were found", "the device handle for", "[GPU is lost]");
 
   private static final int COMPLAINT_MAX = 200;
 
@@ -32,16 +37,16 @@ public record SmiAnswer(int code, String text) {
       return State.SILENT;
     } else if (equals(NOT_INSTALLED)) {
       return State.NOT_INSTALLED;
-    } else if (text.contains("No devices were found") || text.contains("the device handle for")) {
+    } else if (LOSSES.stream().anyMatch(text::contains)) {
       return State.INCOMPLETE; // The code for these differs between drivers.
     }
     return switch (code) {
       case 0 -> State.COMPLETE;
       case CORRUPT_INFOROM -> State.WARNED;
-      case INVALID_ARGUMENT, NOT_SUPPORTED, NO_PERMISSION, NOT_IMPLEMENTED -> State.UNREADABLE;
+
       case NOT_FOUND, NO_POWER, INTERRUPT_ISSUE, LOST -> State.INCOMPLETE;
-      // The driver or its library is missing, their versions differ, or it has an internal error.
-      default -> code >= KILLED_MIN && code < OTHER ? State.UNREADABLE : State.DOWN;
+      case NO_DRIVER, NO_LIBRARY, VERSIONS_DIFFER, OTHER -> State.DOWN;
+      default -> State.UNREADABLE;
     };
   }
 

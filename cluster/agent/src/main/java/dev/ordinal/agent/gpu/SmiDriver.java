@@ -78,7 +78,7 @@ public final class SmiDriver implements GpuDriver {
    * Completes {@code gpus}. Some drivers list no GPU at all if one is lost, and an exit code does
    * not say which GPU it is about.
    *
-   * @return false if an answer did not come
+   * @return false if nothing is known about a GPU, as its answer did not come and the list is empty
    */
   private boolean askEach(List<String> expected, SmiAnswer whole, List<GpuDevice> gpus)
       throws InterruptedException {
@@ -89,7 +89,7 @@ public final class SmiDriver implements GpuDriver {
         continue;
       }
       SmiAnswer own = query("-i", id);
-      if (own.state() == State.SILENT) {
+      if (own.state() == State.SILENT && devices(whole).isEmpty()) {
         return false;
       }
       for (GpuDevice gpu : devices(own)) {

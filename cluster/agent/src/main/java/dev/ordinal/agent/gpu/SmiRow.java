@@ -85,6 +85,8 @@ record SmiRow(List<String> fields, List<String> values) {
       reason = "faulty memory is still in use" + RESET;
     } else if (isSet(UNCORRECTED)) {
       reason = "it has had uncorrectable ECC errors" + RESET;
+    } else if (value("memory.used").equals("[Unknown Error]")) {
+      reason = "the driver cannot read its memory" + RESET;
     } else if (value("compute_mode").equals("Prohibited")) {
       reason = "its compute mode is Prohibited; allow work with 'nvidia-smi -c DEFAULT'";
     } else {

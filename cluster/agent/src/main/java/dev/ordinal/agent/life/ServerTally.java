@@ -43,6 +43,8 @@ public final class ServerTally {
     /** It has reacted, and may speak HTTP. */
     REACTS,
     TCP,
+    /** It speaks HTTP, but has only had server errors, like a proxy that routes by host name. */
+    ERRS,
     HTTP
   }
 
@@ -69,7 +71,11 @@ public final class ServerTally {
       return;
     }
     if (stage == Stage.UNKNOWN && noteOn(Stage.UNKNOWN, notes).isEmpty()) {
-      stage = noteOn(Stage.TCP, notes).isPresent() ? Stage.TCP : Stage.HTTP;
+      boolean errs =
+          noteOn(Stage.ERRS, notes)
+              .filter(note -> note.contains(ContainerWarnings.PASSES))
+              .isPresent();
+      stage = noteOn(Stage.TCP, notes).isPresent() ? Stage.TCP : errs ? Stage.ERRS : Stage.HTTP;
     }
     HealthStatus resumed = HealthStatus.UNKNOWN;
     for (int i = 0; i < check.retries(); i++) {
@@ -90,7 +96,7 @@ public final class ServerTally {
         switch (stage) {
           case LISTENS -> Kind.CONNECT;
           case UNKNOWN, TCP -> Kind.HANG_UP;
-          case REACTS, HTTP -> Kind.GET;
+          case REACTS, ERRS, HTTP -> Kind.GET;
         };
     return new ServerQuestion(kind, check.port(), check.path());
   }
@@ -138,17 +144,16 @@ public final class ServerTally {
   private Stage stageAfter(ServerAnswer answer) {
     if (stage == Stage.UNKNOWN) {
       return answer == Plain.FOREIGN ? Stage.TCP : stage;
-    } else if (stage != Stage.REACTS) {
+    } else if (answer instanceof ServerAnswer.Status(int code)
+        && (stage == Stage.REACTS || stage == Stage.ERRS)) {
+      return check.statuses().contains(code) ? Stage.HTTP : Stage.ERRS;
+    } else if (stage != Stage.REACTS || !(answer instanceof Plain plain)) {
       return stage;
     }
-    return switch (answer) {
-      case ServerAnswer.Status _ -> Stage.HTTP;
-      case Plain plain ->
-          switch (plain) {
-            case CLOSED, FOREIGN -> Stage.TCP;
-            case ACCEPTED -> ++silences < SILENCES_MAX ? Stage.REACTS : Stage.TCP;
-            case REFUSED, UNREACHABLE, NOT_ASKED -> stage;
-          };
+    return switch (plain) {
+      case CLOSED, FOREIGN -> Stage.TCP;
+      case ACCEPTED -> ++silences < SILENCES_MAX ? Stage.REACTS : Stage.TCP;
+      case REFUSED, UNREACHABLE, NOT_ASKED -> stage;
     };
   }
 
@@ -165,7 +170,7 @@ public final class ServerTally {
             case UNREACHABLE -> Optional.of("accepts no connection" + inTime);
             case ACCEPTED ->
                 Optional.of("does not answer" + inTime)
-                    .filter(_ -> known == Stage.TCP || known == Stage.HTTP);
+                    .filter(_ -> known == Stage.TCP || known == Stage.ERRS || known == Stage.HTTP);
             case CLOSED, FOREIGN ->
                 Optional.of("gives no HTTP answer").filter(_ -> known == Stage.HTTP);
             case NOT_ASKED -> Optional.empty();
@@ -173,19 +178,20 @@ public final class ServerTally {
     };
   }
 
-  /** Says that an automatic check has found no HTTP. */
+  /** Says what an automatic check does not demand. */
   private @Nullable String limit() {
     String passes = url(stage) + ContainerWarnings.PASSES;
     return switch (stage) {
       case LISTENS, HTTP -> null;
       case TCP -> passes + "without HTTP";
+      case ERRS -> passes + "with any status, as it has only had server errors";
       case UNKNOWN, REACTS -> passes + "without an answer, so a hang is not noticed";
     };
   }
 
   private String url(Stage known) {
     return switch (known) {
-      case HTTP -> "http://:" + check.port() + check.path();
+      case ERRS, HTTP -> "http://:" + check.port() + check.path();
       case LISTENS, TCP -> "tcp://:" + check.port();
       case UNKNOWN, REACTS -> "auto://:" + check.port();
     };

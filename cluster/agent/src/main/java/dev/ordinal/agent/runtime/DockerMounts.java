@@ -77,7 +77,7 @@ final class DockerMounts implements MountChecks.Sources {
       }
     }
     for (String source : Sets.intersection(sources(task), Set.copyOf(task.provisions().held()))) {
-      Optional<String> loss = loss(source);
+      Optional<String> loss = loss(service(task).orElse(""), source);
       if (loss.isPresent()) {
         throw StartFailed.because(
             ("the service has data on this instance, but %s, or give the data up with"
@@ -87,9 +87,10 @@ final class DockerMounts implements MountChecks.Sources {
     }
   }
 
-  private Optional<String> loss(String source) throws StartFailed, InterruptedException {
+  private Optional<String> loss(String service, String source)
+      throws StartFailed, InterruptedException {
     if (LocalVolumes.isPath(source)) {
-      return Optional.of(look(here(source, _ -> folders.ofData(source))))
+      return Optional.of(look(here(source, _ -> folders.ofData(service, source))))
           .filter(found -> found.is(Finding.State.BROKEN))
           .map(Finding::why);
     }
@@ -103,14 +104,21 @@ final class DockerMounts implements MountChecks.Sources {
   }
 
   /** Remembers the paths of a service's task that has started, for {@link #require}. */
-  void noteStart(PayloadMessage.OfTask task) throws InterruptedException {
-    if (task.ordinalLaunch() != null && task.ordinalLaunch().serviceName() != null) {
-      for (String source : sources(task)) {
-        if (LocalVolumes.isPath(source) && runtime.isHere()) {
-          var _ = MountProbe.once(Host.system(), Duration.ofSeconds(1), () -> folders.note(source));
-        }
+  void noteStart(PayloadMessage.OfTask task, boolean isAdopted) throws InterruptedException {
+    String service = service(task).orElse(null);
+    for (String source : sources(task)) {
+      if (service != null && LocalVolumes.isPath(source) && runtime.isHere()) {
+        var _ =
+            MountProbe.once(
+                Host.system(),
+                Duration.ofSeconds(1),
+                () -> folders.note(service, source, isAdopted));
       }
     }
+  }
+
+  private static Optional<String> service(PayloadMessage.OfTask task) {
+    return Optional.ofNullable(task.ordinalLaunch()).map(launch -> launch.serviceName());
   }
 
   private static Set<String> sources(PayloadMessage.OfTask task) {

@@ -57,7 +57,11 @@ final class DockerSandbox implements TaskSandbox {
     if (task.ordinalLaunch() != null && task.ordinalLaunch().enableExecuteCommand()) {
       killCommands(container);
     }
-    return started(container);
+    Optional<RunningContainer> found = started(container);
+    if (found.isPresent() && runtime.directory().isPresent()) {
+      runtime.directory().get().sources().noteStart(task, true);
+    }
+    return found;
   }
 
   /** Kills the commands that have lost their callers with an earlier agent. */
@@ -155,7 +159,7 @@ final class DockerSandbox implements TaskSandbox {
           refused.isUnanswered() ? MachineFault.MISMATCH : null);
     }
     hasStarted = true;
-    runtime.directory().orElseThrow().sources().noteStart(task);
+    runtime.directory().orElseThrow().sources().noteStart(task, false);
     return started(container).orElseThrow(() -> StartFailed.here("it was removed as it started"));
   }
 

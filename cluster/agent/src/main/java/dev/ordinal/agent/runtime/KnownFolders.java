@@ -24,7 +24,7 @@ final class KnownFolders {
 
   private final Path file;
 
-  /** Whether each path was a mount, the oldest first. */
+  /** Whether each path was a mount, the oldest first. A service's path follows its name. */
   private final SequencedMap<String, Boolean> known = new LinkedHashMap<>();
 
   KnownFolders(Path file) {
@@ -59,23 +59,29 @@ final class KnownFolders {
   }
 
   /** Says whether a path still has the data that a service has left there. */
-  Finding ofData(String path) {
+  Finding ofData(String service, String path) {
     Finding found = Folders.examine(Path.of(path));
-    if (wasMount(path).isPresent() && Files.notExists(Path.of(path))) {
+    Optional<Boolean> wasMount = wasMount(service + path);
+    if (wasMount.isPresent() && Files.notExists(Path.of(path))) {
       return Finding.broken(path + " is missing; restore or mount it");
     }
-    return found.is(Finding.State.PLAIN) && wasMount(path).orElse(false) ? unmounted(path) : found;
+    return found.is(Finding.State.PLAIN) && wasMount.orElse(false) ? unmounted(path) : found;
   }
 
   private static Finding unmounted(String path) {
     return Finding.broken(path + " is no longer mounted; mount it");
   }
 
-  /** Remembers what a path is now. */
-  Finding note(String path) {
+  /**
+   * Remembers what a path of a service is now.
+   *
+   * @param isAdopted whether its task has started earlier, perhaps on a mount that has gone since
+   */
+  Finding note(String service, String path, boolean isAdopted) {
     Finding found = Folders.examine(Path.of(path));
-    if (found.is(Finding.State.MOUNTED) || found.is(Finding.State.PLAIN)) {
-      put(path, found);
+    if ((found.is(Finding.State.MOUNTED) || found.is(Finding.State.PLAIN))
+        && !(isAdopted && wasMount(service + path).isPresent())) {
+      put(service + path, found);
     }
     return found;
   }

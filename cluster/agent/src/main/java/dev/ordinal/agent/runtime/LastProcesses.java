@@ -10,16 +10,12 @@ final class LastProcesses {
   private static final Logger LOG = LoggerFactory.getLogger(LastProcesses.class);
   private static final long PAUSE_MILLIS_MIN = 10;
   private static final long PAUSE_MILLIS_MAX = 1_000;
-  private static final Duration USUAL_MAX = Duration.ofSeconds(30);
+  static final Duration USUAL_MAX = Duration.ofSeconds(30);
 
   private LastProcesses() {}
 
-  /**
-   * Returns when no process has one of these tags, however long that takes.
-   *
-   * @param whenOverdue runs once, if that takes unusually long
-   */
-  static void await(List<ProcessTag> tags, Runnable whenOverdue) throws InterruptedException {
+  /** Returns when no process has one of these tags, however long that takes. */
+  static void await(List<ProcessTag> tags) throws InterruptedException {
     long begun = System.nanoTime();
     long pause = PAUSE_MILLIS_MIN;
     boolean hasWarned = false;
@@ -30,7 +26,6 @@ final class LastProcesses {
           LOG.atWarn()
               .addKeyValue("processes", tag.ids())
               .log("killed processes do not exit; their task keeps its GPUs until they do");
-          whenOverdue.run();
         }
         Thread.sleep(pause);
         pause = Math.min(2 * pause, PAUSE_MILLIS_MAX);

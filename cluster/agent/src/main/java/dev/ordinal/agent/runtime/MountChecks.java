@@ -118,7 +118,11 @@ public final class MountChecks {
     return report.with(
         passed,
         failed,
-        new MountDetails(having(Finding.State.MOUNTED), having(Finding.State.PLAIN), dead));
+        new MountDetails(
+            having(Finding.State.MOUNTED),
+            having(Finding.State.PLAIN),
+            List.copyOf(Maps.filterValues(ofMachine, MountProbe::hasFailedLately).keySet()),
+            dead));
   }
 
   private List<String> having(Finding.State state) {

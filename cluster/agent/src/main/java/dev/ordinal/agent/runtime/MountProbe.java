@@ -1,8 +1,10 @@
 package dev.ordinal.agent.runtime;
 
 import dev.ordinal.common.Host;
+import dev.ordinal.manager.network.DeadMount;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -15,9 +17,12 @@ final class MountProbe {
   /** A slower check counts as failed until it ends. */
   static final Duration PATIENCE = Duration.ofMinutes(1);
 
-  static final Finding SILENT = Finding.broken("it does not answer");
+  static final Finding SILENT = Finding.broken(DeadMount.SILENT);
 
   private static final Duration RETRY = Duration.ofSeconds(5);
+
+  /** Each client of a file server has its own back-off, so they notice its return so far apart. */
+  private static final Duration RECOVERY = Duration.ofMinutes(2);
 
   private final Host host;
   private final Callable<Finding> check;
@@ -25,6 +30,7 @@ final class MountProbe {
   private final Runnable onResult;
   private @Nullable CompletableFuture<Finding> latest;
   private long begunNanos;
+  private OptionalLong brokenNanos = OptionalLong.empty();
   private volatile Optional<Finding> finding = Optional.empty();
 
   MountProbe(Host host, Duration pause, Callable<Finding> check, Runnable onResult) {
@@ -62,6 +68,9 @@ final class MountProbe {
 
   /** Collects a result, and begins the next check if it is due. */
   void advance() {
+    if (finds(Finding.State.BROKEN)) {
+      brokenNanos = OptionalLong.of(host.nanoTime());
+    }
     CompletableFuture<Finding> last = latest;
     Duration age = Duration.ofNanos(host.nanoTime() - begunNanos);
     if (last != null && !last.isDone()) {
@@ -80,6 +89,11 @@ final class MountProbe {
   /** Empty before the first result. Any thread may ask. */
   Optional<Finding> finding() {
     return finding;
+  }
+
+  boolean hasFailedLately() {
+    return brokenNanos.isPresent()
+        && host.nanoTime() - brokenNanos.getAsLong() < RECOVERY.toNanos();
   }
 
   boolean finds(Finding.State state) {

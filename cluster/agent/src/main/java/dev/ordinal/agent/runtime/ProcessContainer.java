@@ -45,6 +45,7 @@ final class ProcessContainer implements RunningContainer {
 
   private volatile HealthStatus checked = HealthStatus.UNKNOWN;
   private volatile boolean isStopped;
+  private volatile boolean isGone;
   private volatile Optional<UseCounters> atExit = Optional.empty();
 
   ProcessContainer(
@@ -154,8 +155,10 @@ final class ProcessContainer implements RunningContainer {
     List<ProcessFamily> all = families().toList();
     all.forEach(ProcessFamily::kill);
     if (hasGpus) {
-      LastProcesses.await(all.stream().flatMap(each -> each.tag().stream()).toList(), () -> stuck.complete(true));
+      expectEnd();
+      LastProcesses.await(all.stream().flatMap(each -> each.tag().stream()).toList());
     }
+    isGone = true;
     output.awaitEnd();
     ExitFacts facts =
         new ExitFacts(
@@ -226,5 +229,17 @@ final class ProcessContainer implements RunningContainer {
     } finally {
       tree.forEach(ProcessHandle::destroyForcibly);
     }
+    if (!hasExited()) {
+      expectEnd();
+    }
+  }
+
+  private void expectEnd() {
+    CompletableFuture.delayedExecutor(LastProcesses.USUAL_MAX.toSeconds(), TimeUnit.SECONDS)
+        .execute(() -> {
+          if (!isGone) {
+            stuck.complete(true);
+          }
+        });
   }
 }

@@ -57,7 +57,7 @@ final class ProcessSandbox implements TaskSandbox {
     try {
       List<ProcessTag> killed = ProcessFamily.killNoted(home);
       if (!task.gpuIds(container.name()).isEmpty()) {
-        LastProcesses.await(killed, () -> {});
+        LastProcesses.await(killed);
       }
     } catch (IOException e) {
       LOG.atWarn().setCause(e).log("the record of an earlier agent cannot be read");

@@ -78,7 +78,7 @@ final class SocketProbe implements ServerProbe {
         .filter(each -> "tcp".equals(each.protocol()))
         .forEach(each -> hostPorts.putIfAbsent(each.containerPort(), each.hostPort()));
     return new SocketProbe(
-        InetAddress.getLoopbackAddress(), port -> hostPorts.getOrDefault(port, port), false);
+        InetAddress.getLoopbackAddress(), port -> hostPorts.getOrDefault(port, port), true);
   }
 
   @Override

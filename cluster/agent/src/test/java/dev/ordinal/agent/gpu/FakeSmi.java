@@ -93,6 +93,8 @@ final class FakeSmi implements SmiDriver.Program {
         isOne
             ? alone.getOrDefault(arguments.get(1), new SmiAnswer(rows.isEmpty() ? code : 0, ""))
             : new SmiAnswer(code, message);
-    return new SmiAnswer(frame.code(), frame.text() + "\n" + rows);
+    return frame.equals(SmiAnswer.SILENT)
+        ? frame
+        : new SmiAnswer(frame.code(), frame.text() + "\n" + rows);
   }
 }

@@ -38,12 +38,30 @@ class GpuVerdictsTest {
   }
 
   @Test
+  void aGpuThatRelapsesStaysOutTwiceAsLongEachTime() {
+    long now = 0;
+    for (long hold = 15 * SECOND; hold <= 60 * SECOND; hold *= 2) {
+      verdicts.note(RESET, now);
+      verdicts.note(SOUND, now + hold - 1);
+      assertThat(verdicts.exclusions()).containsOnlyKeys("0");
+      now += hold;
+      verdicts.note(SOUND, now);
+      assertThat(verdicts.exclusions()).isEmpty();
+    }
+    verdicts.note(RESET, 3_600 * SECOND);
+    verdicts.note(SOUND, 3_615 * SECOND);
+    assertThat(verdicts.exclusions()).isEmpty();
+  }
+
+  @Test
   void onlyALastingFatalFaultStopsTasks() {
     GpuInventory upgraded = new FakeSmi(0).failing(18, "Driver/library version mismatch").survey();
     verdicts.note(upgraded, 0);
     verdicts.note(upgraded, 60 * SECOND);
     assertThat(verdicts.faults(IDS)).containsOnlyKeys(IDS);
+    assertThat(verdicts.fatalFaults(IDS)).isEmpty();
     verdicts.note(RESET, 70 * SECOND);
+    assertThat(verdicts.fatalFaults(IDS)).containsOnlyKeys("0");
     assertThat(verdicts.losses(IDS)).isEmpty();
     verdicts.note(RESET, 90 * SECOND);
     assertThat(verdicts.losses(IDS)).containsOnlyKeys("0");

@@ -28,6 +28,7 @@ class SmiDriverTest {
     "utilization.gpu, [GPU requires reset], lost",
     "memory.used, [GPU is lost], lost",
     "uuid, [Unknown Error], lost",
+    "memory.used, [Unknown Error], closed",
     "utilization.gpu, [Not Supported], sound",
     "memory.used, [Insufficient Permissions], sound",
     "remapped_rows.failure, Yes, closed",
@@ -55,6 +56,7 @@ class SmiDriverTest {
     "3, unknown",
     "4, unknown",
     "13, unknown",
+    "127, unknown",
     "137, unknown",
     "6, lost",
     "8, lost",
@@ -90,6 +92,22 @@ class SmiDriverTest {
     GpuInventory found = smi.survey("0", "1");
     assertThat(verdict(found, "0")).isEqualTo("sound");
     assertThat(verdict(found, "1")).isEqualTo("closed");
+  }
+
+  @Test
+  void aLostGpuWhoseOwnQueryHangsIsStillLost() {
+    FakeSmi smi = new FakeSmi(2).failing(15, "Unable to determine the device handle for GPU0");
+    smi.gpus.removeFirst();
+    smi.alone.put("GPU-a0", SmiAnswer.SILENT);
+    GpuInventory found = smi.survey("GPU-a0", "GPU-a1");
+    assertThat(verdict(found, "GPU-a0")).isEqualTo("lost");
+    assertThat(verdict(found, "GPU-a1")).isEqualTo("sound");
+  }
+
+  @Test
+  void theOnlyGpuIsLostAlsoIfItsRowSaysSo() {
+    assertThat(verdict(new FakeSmi(1).with(0, "uuid", "[GPU is lost]").survey("0"), "0"))
+        .isEqualTo("lost");
   }
 
   @Test
@@ -155,6 +173,7 @@ class SmiDriverTest {
     assertThat(new FakeSmi(2).with(0, "gpu_recovery_action", "Reset").survey().cudaName("GPU-a1"))
         .isEqualTo("GPU-a1");
     assertThat(new FakeSmi(2).failing(15, "").survey().cudaName("GPU-a1")).isEqualTo("GPU-a1");
+    assertThat(new FakeSmi(2).survey().outdated().cudaName("GPU-a1")).isEqualTo("GPU-a1");
     assertThat(new FakeSmi(2).split().survey().cudaName("GPU-a1")).isEqualTo("GPU-a1");
     assertThat(new FakeSmi(2).split().survey().cudaName("0:0")).isEqualTo("MIG-m0");
   }

@@ -49,7 +49,7 @@ class ServerTallyTest {
     "auto://:80, 200, HEALTHY",
     "auto://:80, 404, HEALTHY",
     "auto://:80, 501, HEALTHY",
-    "auto://:80, 502, UNHEALTHY",
+    "auto://:80, 503, HEALTHY",
     "http://:80/up, 302, HEALTHY",
     "http://:80/up, 404, UNHEALTHY",
     "'http://:80/up status=200,401-403', 402, HEALTHY",
@@ -63,6 +63,7 @@ class ServerTallyTest {
     return Stream.of(
         new Server(CLOSED, new Status(200)),
         new Server(new Status(400), new Status(200)),
+        new Server(CLOSED, new Status(503)),
         new Server(CLOSED, CLOSED),
         new Server(CLOSED, FOREIGN),
         new Server(CLOSED, ACCEPTED),
@@ -84,6 +85,15 @@ class ServerTallyTest {
     assertThat(after(1, tally, HUNG)).isEqualTo(UNHEALTHY);
     assertThat(after(1, next, HUNG)).isEqualTo(UNHEALTHY);
     assertThat(after(1, next, server)).isEqualTo(HEALTHY);
+  }
+
+  @Test
+  void aServerErrorCountsOnceTheServerHasDoneBetter() {
+    ServerTally tally = tally("auto://:80");
+    Server failing = new Server(CLOSED, new Status(503));
+    assertThat(after(10, tally, failing)).isEqualTo(HEALTHY);
+    assertThat(after(1, tally, new Server(CLOSED, new Status(200)))).isEqualTo(HEALTHY);
+    assertThat(after(3, tally, failing)).isEqualTo(UNHEALTHY);
   }
 
   @Test

@@ -49,9 +49,24 @@ class KnownFoldersTest {
   @Test
   void aPathIsMissedOnlyIfTheAgentHasSeenIt() throws Exception {
     Path data = folder.resolve("data");
-    assertThat(nextAgent().ofData(data.toString()).why()).isEmpty();
-    Finding _ = nextAgent().note(Files.createDirectory(data).toString());
+    assertThat(nextAgent().ofData("db", data.toString()).why()).isEmpty();
+    Finding _ = nextAgent().note("db", Files.createDirectory(data).toString(), true);
     Files.delete(data);
-    assertThat(nextAgent().ofData(data.toString()).why()).contains("is missing");
+    assertThat(nextAgent().ofData("db", data.toString()).why()).contains("is missing");
+  }
+
+  @Test
+  void onlyANewTaskOfTheSameServiceAcceptsThatAMountHasGone() throws Exception {
+    Path link = Files.createSymbolicLink(folder.resolve("data"), Path.of("/proc"));
+    String data = link.toString();
+    Finding _ = nextAgent().note("db", data, false);
+    Files.delete(link);
+    Files.createDirectory(link);
+
+    Finding _ = nextAgent().note("other", data, false);
+    Finding _ = nextAgent().note("db", data, true);
+    assertThat(nextAgent().ofData("db", data).why()).contains("no longer mounted");
+    Finding _ = nextAgent().note("db", data, false);
+    assertThat(nextAgent().ofData("db", data).why()).isEmpty();
   }
 }

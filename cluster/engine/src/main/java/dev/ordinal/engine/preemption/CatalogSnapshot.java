@@ -13,6 +13,7 @@ import dev.ordinal.manager.catalog.TaskEnds;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.ServerChecks;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Needs;
@@ -187,9 +188,10 @@ final class CatalogSnapshot implements ClusterSnapshot {
           case HEALTHY -> true;
           case UNHEALTHY -> false;
           case UNKNOWN ->
-              NoEffect.includes(task, "healthCheck")
-                  || containers(task).stream()
-                      .noneMatch(each -> each.isEssential() && each.healthCheck() != null);
+              ServerChecks.of(task).findAny().isEmpty()
+                  && (NoEffect.includes(task, "healthCheck")
+                      || containers(task).stream()
+                          .noneMatch(each -> each.isEssential() && each.healthCheck() != null));
         };
   }
 

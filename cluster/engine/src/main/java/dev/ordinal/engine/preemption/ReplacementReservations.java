@@ -9,18 +9,13 @@ import dev.ordinal.manager.catalog.ReservationWrites;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Entitlement;
-import dev.ordinal.manager.model.Resource;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.reservation.Slot;
-import dev.ordinal.scheduler.chain.Free;
-import dev.ordinal.scheduler.chain.Gpu;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Planner;
 import dev.ordinal.workload.Daemon;
 import dev.ordinal.workload.Workloads;
-import java.util.List;
-import java.util.TreeSet;
 
 /**
  * Reserves resources for services and daemons, in the transaction that would otherwise offer them
@@ -49,14 +44,7 @@ public record ReplacementReservations(Catalog seen, Draft draft) {
    * Reserves resources on a new instance for each daemon that fits there, the highest rank first.
    */
   public void onNewInstance(String cluster, String id, ContainerInstance machine) {
-    Free all =
-        new Free(
-            machine.registered(Resource.CPU),
-            machine.registered(Resource.MEMORY),
-            new TreeSet<>(),
-            machine.gpuIds().stream().map(gpu -> new Gpu(gpu, Gpu.WHOLE)).toList());
-    Instance left =
-        new InstanceState(cluster, id, machine, 0, true, all, List.of(), List.of()).forPlacement();
+    Instance left = InstanceState.empty(cluster, id, machine).forPlacement();
 
     for (Daemon daemon : new Workloads(seen, cluster).daemons()) {
       if (Planner.obstacle(left, daemon.need(), daemon.rules()) == null) {

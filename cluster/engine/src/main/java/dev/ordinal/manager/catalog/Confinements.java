@@ -1,5 +1,4 @@
 package dev.ordinal.manager.catalog;
-import java.util.stream.Stream;
 
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.access.Ownership;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Stores the default sizes of shares, and derives the {@link Confinement} of new work from them.

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * A container instance with everything about it that changes often.
@@ -39,6 +40,17 @@ public record InstanceState(
   public InstanceState {
     tasks = List.copyOf(tasks);
     freeGpus = List.copyOf(freeGpus);
+  }
+
+  /** A connected instance without tasks. */
+  public static InstanceState empty(String cluster, String id, ContainerInstance machine) {
+    Free all =
+        new Free(
+            machine.registered(Resource.CPU),
+            machine.registered(Resource.MEMORY),
+            new TreeSet<>(),
+            machine.gpuIds().stream().map(gpu -> new Gpu(gpu, Gpu.WHOLE)).toList());
+    return new InstanceState(cluster, id, machine, 0, true, all, List.of(), List.of());
   }
 
   public InstanceState with(ContainerInstance other) {

@@ -5,6 +5,7 @@ import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.network.DeadMount;
+import dev.ordinal.manager.network.FileSource;
 import dev.ordinal.manager.network.MachineReport;
 import dev.ordinal.manager.network.Provided;
 import java.util.Optional;
@@ -20,8 +21,7 @@ public record MountRows(Catalog seen, String cluster) {
   public MachineReport report(String instance) {
     MachineReport own = FeatureRows.report(seen, cluster, instance);
     // An older manager would undo the attributes that follow from this.
-    if (own.details().plainFolders().isEmpty()
-        || !Versions.allow(seen, ClusterLevel.V0_10)) {
+    if (own.details().plainFolders().isEmpty() || !Versions.allow(seen, ClusterLevel.V0_10)) {
       return own;
     }
     return own.beside(
@@ -64,8 +64,19 @@ public record MountRows(Catalog seen, String cluster) {
         ? dead.remounted()
         : seen.instanceStatesFrom(cluster, "")
             .filter(each -> each.agentConnected() && allowed.test(each.id()))
+            .filter(each -> !dead.why().equals(DeadMount.SILENT) || !isRecovering(each.id(), id))
             .map(InstanceState::instance)
             .filter(each -> each.status() == ContainerInstance.Status.ACTIVE)
             .anyMatch(each -> Provided.by(each, Provided.fileSystem(id)));
+  }
+
+  /** If a file server has just returned for one machine, it is about to for the others. */
+  private boolean isRecovering(String instance, String fileSystem) {
+    FileSource source = FeatureRows.of(seen, cluster).fileSystems().get(fileSystem);
+    return source != null
+        && FeatureRows.report(seen, cluster, instance)
+            .details()
+            .recovering()
+            .contains(source.fingerprint());
   }
 }

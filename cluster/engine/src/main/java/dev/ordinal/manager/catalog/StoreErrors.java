@@ -50,7 +50,8 @@ public final class StoreErrors {
       case Outcome.NotAccepted full when full.isStoreFull() ->
           throw new EcsException(EcsException.Kind.SERVER, "%s%s", FULL, full.reason());
       case Outcome.Invalid(String why) -> throw refused(why);
-      case Outcome.Refused refused when lacksLease(refused) -> throw unavailable("LEASE_FULL: " + refused);
+      case Outcome.Refused refused when lacksLease(refused) ->
+          throw unavailable("LEASE_FULL: " + refused);
       case Outcome other -> throw unavailable(other.toString());
     };
   }

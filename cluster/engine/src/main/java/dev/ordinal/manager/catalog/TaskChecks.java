@@ -42,7 +42,9 @@ public final class TaskChecks {
         ServerChecks.choose(
             definition,
             balancers,
-            service.filter(each -> each.settings().breaker().enable()).isPresent(),
+            service
+                .filter(each -> each.settings().breaker().enable() && each.latest().isInProgress())
+                .isPresent(),
             peers);
     if (checks.isEmpty() || !Versions.allow(seen, ClusterLevel.V0_10)) {
       return task;

@@ -65,33 +65,35 @@ public final class Migration {
   }
 
   /**
-   * Migrates before a manager loads its mirror. Steps that keep failing are only logged, because a running manager tries again.
+   * Migrates before a manager loads its mirror. Steps that keep failing are only logged, because a
+   * running manager tries again.
    *
-   * @return false if the store did not answer. The start waits for it, and must then call this again
+   * @return false if the store did not answer. The start waits for it, and must then call this
+   *     again
    * @throws EcsException if a manager runs that is too old to run beside this one
    */
   public boolean beforeStart() {
- Optional<ManagerVersion> old;
- try {
- old = awaitSupport();
- } catch (OrdinalException | EcsException _) {
- return false;
- }
+    Optional<ManagerVersion> old;
+    try {
+      old = awaitSupport();
+    } catch (OrdinalException | EcsException _) {
+      return false;
+    }
     if (old.isPresent()) {
       throw EcsException.client("%s", old.get().upgradePath());
     }
     for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
       try {
         runIfDue(store.current());
- break;
+        break;
       } catch (OrdinalException | EcsException failure) {
         LOG.atWarn()
             .addKeyValue("attempt", attempt)
             .setCause(failure)
             .log("the rows could not be migrated");
- }
- }
- return true;
+      }
+    }
+    return true;
   }
 
   /** Returns a manager that is too old, if it outlasts its lease. */
@@ -125,8 +127,8 @@ public final class Migration {
     }
     if (done.isEmpty()) {
       JobLimits.restore(store); // First, because a full store may stop the other steps.
- new StoppedBacklog(store.client(), stoppedKept).archive();
- VolumeUsers.record(store);
+      new StoppedBacklog(store.client(), stoppedKept).archive();
+      VolumeUsers.record(store);
     }
     if (level.includes(ClusterLevel.V0_10)) {
       deleteAll(ARCHIVE_AWARE);

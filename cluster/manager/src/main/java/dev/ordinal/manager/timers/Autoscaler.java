@@ -15,6 +15,7 @@ import dev.ordinal.manager.model.EventSubject;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.ServerChecks;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.ServiceAction;
 import dev.ordinal.manager.model.ServiceDetails;
@@ -164,10 +165,14 @@ public final class Autoscaler {
     return started != null
         && started.millis() <= warmBefore
         && seen.isConnected(task.clusterName(), task.instanceId())
-        && (task.progress().healthStatus() != HealthStatus.UNKNOWN
-            || Charges.definition(seen, task).stream()
-                .flatMap(each -> each.containerDefinitions().stream())
-                .noneMatch(each -> each.isEssential() && each.healthCheck() != null));
+        && (task.progress().healthStatus() != HealthStatus.UNKNOWN || !hasCheck(seen, task));
+  }
+
+  private static boolean hasCheck(Catalog seen, Task task) {
+    return ServerChecks.of(task).findAny().isPresent()
+        || Charges.definition(seen, task).stream()
+            .flatMap(each -> each.containerDefinitions().stream())
+            .anyMatch(each -> each.isEssential() && each.healthCheck() != null);
   }
 
   private static void add(

@@ -8,6 +8,7 @@ import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.network.DeadMount;
+import dev.ordinal.workload.Workloads;
 import java.time.Duration;
 
 /**
@@ -33,6 +34,7 @@ final class MountTimers {
     Catalog seen = store.latest();
     for (Cluster cluster : seen.clusters()) {
       MountRows mounts = new MountRows(seen, cluster.clusterName());
+      Workloads workloads = new Workloads(seen, cluster.clusterName());
       FeatureRows.REPORTS
           .in(cluster.clusterName())
           .names(seen, "")
@@ -42,7 +44,8 @@ final class MountTimers {
           .forEach(task ->
               mounts
                   .lostBy(task)
-                  .filter(dead -> mounts.isReplaceable(dead, _ -> true))
+                  .filter(
+                      dead -> mounts.isReplaceable(dead, id -> workloads.couldRestartOn(task, id)))
                   .ifPresent(dead -> stop(task, dead)));
     }
   }

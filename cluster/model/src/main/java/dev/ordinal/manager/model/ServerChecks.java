@@ -60,10 +60,10 @@ public final class ServerChecks {
 
   /**
    * Returns the attributes of a new task. A container behind a load balancer gets a default check
-   * unless it has any other.
+   * unless another one counts for its task.
    *
    * @param balancers those of its service
-   * @param hasBreaker whether its service has a circuit breaker
+   * @param hasBreaker whether a circuit breaker watches its deployment
    * @param peers some other tasks of its service. Where one speaks HTTP, the new one must as well
    */
   public static List<Attribute> choose(
@@ -77,7 +77,7 @@ public final class ServerChecks {
         label(container)
             .filter(_ -> isValid(container))
             .ifPresent(text -> checks.add(Attribute.of(LABELLED + container.name(), text)));
-      } else if (container.healthCheck() == null) {
+      } else if (container.healthCheck() == null || !container.isEssential()) {
         ports(container, balancers)
             .mapToObj(port -> defaultFor(container, port, peers))
             .flatMap(Optional::stream)
@@ -126,7 +126,8 @@ public final class ServerChecks {
   private static boolean speaksHttp(Task task, String container, int port) {
     return task.progress().containers().stream()
             .filter(each -> each.name().equals(container) && each.health() == HealthStatus.HEALTHY)
-            .anyMatch(each -> ContainerWarnings.in(each.reason()).check() == null)
+            .anyMatch(each ->
+                each.failure() == null && ContainerWarnings.in(each.reason()).check() == null)
         && task.setup().attributes().stream()
             .filter(each -> each.name().equals(DEFAULT + container))
             .anyMatch(

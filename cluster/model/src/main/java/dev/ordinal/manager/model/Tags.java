@@ -32,11 +32,11 @@ public final class Tags {
   private static final Pattern LIKE_OWN =
       Pattern.compile(
           "(?i)ordinal:(pre[cs]e+d[ae]n[cs]e|shares?|time[-_]?(limit|out)|lost[-_]?after"
-              + "|drain(ing)?([-_]?time(out)?)?)");
+              + "|sticky|drain(ing)?([-_]?time(out)?)?)");
 
   private static final List<String> OWN_KEYS =
       Stream.concat(
-              Stream.of(Entitlement.PRECEDENCE_TAG, Entitlement.SHARE_TAG, DRAIN),
+              Stream.of(Entitlement.PRECEDENCE_TAG, Entitlement.SHARE_TAG, DRAIN, STICKY),
               Stream.of(WorkOption.values())
                   .filter(option -> option.scope() == WorkOption.Scope.TASK)
                   .map(WorkOption::tag))

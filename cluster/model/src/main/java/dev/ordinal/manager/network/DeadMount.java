@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  *     system, since attributes say that of file systems
  */
 public record DeadMount(String volume, @Nullable String fileSystem, String why, boolean remounted) {
+  /** The one reason that can pass by itself, when a file server returns. */
+  public static final String SILENT = "it does not answer";
+
   private static final int TEXT_MAX = 200;
 
   public DeadMount {

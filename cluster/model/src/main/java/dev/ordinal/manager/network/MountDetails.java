@@ -10,11 +10,16 @@ import java.util.TreeMap;
  *
  * @param mountPoints the fingerprints of the sources whose path is a mount
  * @param plainFolders those whose path is a folder of a local disk
+ * @param recovering those that have failed in the last minutes
  * @param deadMounts by the ID of their task
  */
 public record MountDetails(
-    List<String> mountPoints, List<String> plainFolders, SortedMap<String, DeadMount> deadMounts) {
-  public static final MountDetails NONE = new MountDetails(List.of(), List.of(), new TreeMap<>());
+    List<String> mountPoints,
+    List<String> plainFolders,
+    List<String> recovering,
+    SortedMap<String, DeadMount> deadMounts) {
+  public static final MountDetails NONE =
+      new MountDetails(List.of(), List.of(), List.of(), new TreeMap<>());
 
   private static final String NAME = "[\\w.-]{1,128}";
 
@@ -25,6 +30,7 @@ public record MountDetails(
   public MountDetails {
     mountPoints = bounded(mountPoints);
     plainFolders = bounded(plainFolders);
+    recovering = bounded(recovering);
     deadMounts =
         ImmutableSortedMap.copyOf(
             deadMounts.entrySet().stream()

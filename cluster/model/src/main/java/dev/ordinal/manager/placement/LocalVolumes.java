@@ -21,7 +21,9 @@ import org.jspecify.annotations.Nullable;
 public final class LocalVolumes {
   /** What every machine has by itself. */
   private static final Pattern OF_SYSTEM =
-      Pattern.compile("/|/(dev|proc|sys|run|var/run)(/.*)?|/etc/(localtime|timezone)|/.*[.]sock");
+      Pattern.compile(
+          "/|/tmp|/var/(tmp|log|lib/docker(/containers)?)|/etc/(localtime|timezone)|/.*[.]sock"
+              + "|/(dev|proc|sys|run|var/run|etc/ssl|etc/pki)(/.*)?");
 
   /** The types with which Docker's own driver mounts memory, or the files of a server. */
   private static final Pattern NOT_ON_DISK =

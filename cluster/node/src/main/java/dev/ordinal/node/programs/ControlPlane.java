@@ -43,16 +43,17 @@ public final class ControlPlane implements AutoCloseable {
    */
   public ControlPlane(Manager.Settings settings, Optional<InetSocketAddress> bloxApi) {
     boolean hasAnswered;
- try (OrdinalClient client = OrdinalClient.builder(settings.store()).name("control-plane").build()) {
- hasAnswered = new Migration(client, settings.stoppedKept()).beforeStart();
+    try (OrdinalClient client =
+        OrdinalClient.builder(settings.store()).name("control-plane").build()) {
+      hasAnswered = new Migration(client, settings.stoppedKept()).beforeStart();
     }
     this.store = ClusterStore.connectScheduler(settings.store(), "control-plane");
     try {
       if (!hasAnswered) {
- var _ = store.currentAtStart();
- new Migration(store.client(), settings.stoppedKept()).beforeStart();
- }
- this.manager = Manager.on(store, settings);
+        var _ = store.currentAtStart();
+        new Migration(store.client(), settings.stoppedKept()).beforeStart();
+      }
+      this.manager = Manager.on(store, settings);
       stops.add(manager::close);
       this.daemons = Blox.on(store, bloxApi, settings.realm());
       stops.add(daemons::close);

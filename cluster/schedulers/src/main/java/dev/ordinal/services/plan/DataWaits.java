@@ -1,7 +1,9 @@
 package dev.ordinal.services.plan;
 
 import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.model.Tags;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.placement.LocalVolumes;
 import dev.ordinal.manager.placement.VolumeHome;
 import dev.ordinal.manager.waiting.StorageWait;
 import dev.ordinal.manager.waiting.WaitReason;
@@ -56,7 +58,11 @@ public record DataWaits(Service service, Situation situation) {
     } else {
       state = "is not connected. Bring it back, or give";
     }
-    return "It has %s on %s, which %s the data up with %s."
-        .formatted(home.data(), home.place(), state, home.releaseCommand());
+    String hint =
+        home.volumes().stream().allMatch(LocalVolumes::isPath)
+            ? " If every machine has that data, tag the service %s=false.".formatted(Tags.STICKY)
+            : "";
+    return "It has %s on %s, which %s the data up with %s.%s"
+        .formatted(home.data(), home.place(), state, home.releaseCommand(), hint);
   }
 }

@@ -27,7 +27,7 @@ public record Health(
   public static final String FAILED_CONTAINER_CHECKS = "Task failed container health checks";
 
   /** The stop reason of a task that fails a check from outside, likewise. */
-  static final String FAILED_BALANCER_CHECKS = "Task failed ELB health checks";
+  public static final String FAILED_BALANCER_CHECKS = "Task failed ELB health checks";
 
   /** A task that runs for this long has started well. */
   static final long BEGUN_MILLIS = 10_000;

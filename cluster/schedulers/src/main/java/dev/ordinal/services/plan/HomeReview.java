@@ -76,7 +76,7 @@ public final class HomeReview {
     }
     return home.isReleased()
         ? tasks.stream().anyMatch(task -> !isAfter(task, home))
-        : !home.predates(service);
+        : home.tasks() > 0 && !home.predates(service);
   }
 
   private static boolean isAfter(Task task, VolumeHome home) {

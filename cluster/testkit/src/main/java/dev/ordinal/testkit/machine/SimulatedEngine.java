@@ -319,8 +319,8 @@ public final class SimulatedEngine implements ContainerRuntime {
       SimulatedContainer run =
           new SimulatedContainer(SimulatedEngine.this, task, container, start, own);
       containers.computeIfAbsent(task.arn(), _ -> new TreeMap<>()).put(container.name(), run);
-run.begin(held);
-gpus.strike(run);
+      run.begin(held);
+      gpus.strike(run);
       return run;
     }
 

@@ -139,6 +139,17 @@ class BrokenGpusTest {
   }
 
   @Test
+  void aDriverThatHangsForGoodDoesNotDrainTheQueue() {
+    machine.hangGpuChecks(Duration.ofMinutes(15));
+    cluster.advance(Duration.ofMinutes(6));
+    machine.loseGpu("0");
+    jobs.submit("sweep", JobSpec.array("train", 8));
+    awaitSuccess("sweep");
+
+    assertThat(victims()).hasSizeBetween(1, 3);
+  }
+
+  @Test
   void aSlowCheckStillSavesTheRetryOfAVictim() {
     cluster.taskBehavior(_ -> TaskBehavior.exitsAfter(MINUTE));
     jobs.submit("sweep", JobSpec.array("train", 2));

@@ -181,6 +181,13 @@ class SimulatedStoreTest {
     Mirror mirror = client.mirrorKeys(List.of(KEY));
 
     assertThat(mirror.awaitLoaded().join().get(KEY).orElseThrow().hasContent()).isFalse();
- assertThat(mirror.awaitOrder(put("b").orThrow().order()).join().get(KEY).orElseThrow().hasContent()).isFalse();
+    assertThat(
+            mirror
+                .awaitOrder(put("b").orThrow().order())
+                .join()
+                .get(KEY)
+                .orElseThrow()
+                .hasContent())
+        .isFalse();
   }
 }

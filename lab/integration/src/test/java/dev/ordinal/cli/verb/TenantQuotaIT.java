@@ -61,9 +61,7 @@ class TenantQuotaIT {
       }
       assertThat(team.snapshot().get(QUOTA).orElseThrow().pool())
           .hasToString("cpu=4/4 allocations=1");
-      assertThat(team.admin().access().rules().rules())
-          .contains(GRANT)
-          ;
+      assertThat(team.admin().access().rules().rules()).contains(GRANT);
       operator.admin().access().revoke(List.of(GRANT), false);
       assertThat(team.commit(charge)).isInstanceOf(Outcome.Invalid.class);
     }

@@ -435,10 +435,10 @@ class DirectoryIT {
   void aStrayFileDoesNotPassForWhatOtherMachinesHaveMounted() {
     verb("file-system fs-1 --path /mnt/one");
     List<String> source = List.of(FileSource.mounted("/mnt/one").fingerprint());
-    var plain = new MountDetails(List.of(), source, new TreeMap<>());
+    var plain = new MountDetails(List.of(), source, List.of(), new TreeMap<>());
     join(1).report(MachineReport.NONE.with(source, new TreeMap<>(), plain));
     await().until(() -> verb("file-system").contains("1 of 1"));
-    var mounted = new MountDetails(source, List.of(), new TreeMap<>());
+    var mounted = new MountDetails(source, List.of(), List.of(), new TreeMap<>());
     join(2).report(MachineReport.NONE.with(source, new TreeMap<>(), mounted));
     await().until(() -> verb("file-system").contains("a mount on other machines"));
   }

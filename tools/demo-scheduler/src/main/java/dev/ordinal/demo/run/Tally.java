@@ -88,8 +88,8 @@ public final class Tally {
   private static String kind(RefusalReason reason) {
     return switch (reason) {
       case PoolRefusal pool when pool.problem() == PoolRefusal.Problem.MISSING -> "not_a_counter";
- case RefusalReason.NotACounter _ -> "not_a_counter";
- case PoolRefusal _, RefusalReason.OutOfBounds _ -> "bound";
+      case RefusalReason.NotACounter _ -> "not_a_counter";
+      case PoolRefusal _, RefusalReason.OutOfBounds _ -> "bound";
       case RefusalReason.GuardFailed _, RefusalReason.CounterGuardFailed _ -> "guard";
       case RefusalReason.Written _ -> "write";
       case RefusalReason.Deleted _ -> "delete";

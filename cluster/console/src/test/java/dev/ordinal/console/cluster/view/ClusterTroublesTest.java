@@ -23,8 +23,8 @@ class ClusterTroublesTest {
         .extracting(Trouble::title)
         .containsExactly(
             "1 of 3 instances of c have no connected agent",
-"2 of 3 instances of c have a quarantine",
-"Service s cannot replace its tasks",
+            "2 of 3 instances of c have a quarantine",
+            "Service s cannot replace its tasks",
             "Service s lacks tasks: 1 of 2 running",
             "The tasks of service s keep failing: 1 of 2 running",
             "The deployment of service s has failed: 1 of 2 running");
