@@ -147,7 +147,8 @@ public final class ServerTally {
     } else if (answer instanceof ServerAnswer.Status(int code)
         && (stage == Stage.REACTS || stage == Stage.ERRS)) {
       return check.statuses().contains(code) ? Stage.HTTP : Stage.ERRS;
-    } else if (stage != Stage.REACTS || !(answer instanceof Plain plain)) {
+    }
+    if (stage != Stage.REACTS || !(answer instanceof Plain plain)) {
       return stage;
     }
     return switch (plain) {
