@@ -68,6 +68,15 @@ class DeadMountsIT {
     return cluster.instances().stream().filter(each -> !each.equals(one)).findAny().orElseThrow();
   }
 
+  /** Commits something each minute, because the agents' clocks skip idle time. */
+  private void assertTheTaskStays() {
+    for (int minute = 0; minute < 7; minute++) {
+      var _ = cluster.define("other", 1, 10);
+      cluster.advance(Duration.ofMinutes(1));
+    }
+    assertThat(cluster.tasks()).hasSize(1).noneMatch(task -> task.progress().isToStop());
+  }
+
   private Diagnosis.Cause state() {
     Inspector inspector =
         new Inspector(cluster.catalog(), new Moment(cluster.now().toEpochMilli()));
@@ -142,8 +151,7 @@ class DeadMountsIT {
     SimulatedInstance own = create("");
     other(own).hangMount(ID, Duration.ofSeconds(150));
     own.hangMount(ID, Duration.ofSeconds(210));
-    cluster.advance(Duration.ofMinutes(8));
-    assertThat(cluster.tasks()).hasSize(1).noneMatch(task -> task.progress().isToStop());
+    assertTheTaskStays();
   }
 
   @Test
@@ -158,8 +166,7 @@ class DeadMountsIT {
                 + ", 'placementConstraints': [{'type': 'memberOf',"
                 + " 'expression': 'attribute:role == db'}]");
     own.hangMount(ID, Duration.ofMinutes(4));
-    cluster.advance(Duration.ofMinutes(8));
-    assertThat(cluster.tasks()).hasSize(1).noneMatch(task -> task.progress().isToStop());
+    assertTheTaskStays();
   }
 
   @Test

@@ -140,10 +140,11 @@ class BrokenGpusTest {
 
   @Test
   void aDriverThatHangsForGoodDoesNotDrainTheQueue() {
+    cluster.taskBehavior(_ -> TaskBehavior.exitsAfter(MINUTE));
     machine.hangGpuChecks(Duration.ofMinutes(15));
+    jobs.submit("sweep", JobSpec.array("train", 16));
     cluster.advance(Duration.ofMinutes(6));
     machine.loseGpu("0");
-    jobs.submit("sweep", JobSpec.array("train", 8));
     awaitSuccess("sweep");
 
     assertThat(victims()).hasSizeBetween(1, 3);
