@@ -41,6 +41,8 @@
     <module name="ParameterNumber">
       <property name="max" value="6"/>
       <property name="tokens" value="CTOR_DEF"/>
+      <!-- The former canonical constructor of a record: compiled programs call it. -->
+      <property name="ignoreAnnotatedBy" value="Released"/>
     </module>
     <module name="NestedIfDepth">
       <property name="max" value="2"/>

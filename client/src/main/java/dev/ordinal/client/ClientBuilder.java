@@ -149,6 +149,7 @@ public final class ClientBuilder {
    * @hidden
    */
   @Internal
+  @SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag.
   public OrdinalClient build(Transport transport) {
     return new StoreClient(settings(), transport);
   }

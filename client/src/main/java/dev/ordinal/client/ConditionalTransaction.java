@@ -71,6 +71,7 @@ public final class ConditionalTransaction {
    * @hidden
    */
   @Internal
+  @SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag.
   public byte[] toBytes() {
     return encoded.bytes().toByteArray();
   }

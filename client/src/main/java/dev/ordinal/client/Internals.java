@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 @Internal
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag.
 public final class Internals {
   private Internals() {}
 

@@ -34,6 +34,7 @@ public interface Mirror extends AutoCloseable {
    * @hidden
    */
   @Internal
+  @SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag.
   View peek();
 
   /** Completes, on the mirror's thread, with a view at {@code order} or later. */

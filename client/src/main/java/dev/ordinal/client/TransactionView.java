@@ -21,5 +21,6 @@ public interface TransactionView extends ReadView, Writes<TransactionView> {
    * @hidden
    */
   @Internal
+  @SuppressWarnings("InvalidBlockTag") // Error Prone does not know the tag.
   void allowReadsOfOldState();
 }

@@ -10,7 +10,6 @@ import dev.ordinal.client.PoolRefusal;
 import dev.ordinal.client.Refusal;
 import dev.ordinal.client.RefusalReason;
 import dev.ordinal.proto.store.v1.PoolProblem;
-import dev.ordinal.proto.store.v1.Refusal.Builder;
 import dev.ordinal.proto.store.v1.Refusal.Kind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class RefusalCodecTest {
   private static final Key KEY = Key.of("k");
 
-  private static Builder message(Kind kind) {
+  private static dev.ordinal.proto.store.v1.Refusal.Builder message(Kind kind) {
     return dev.ordinal.proto.store.v1.Refusal.newBuilder()
         .setKind(kind)
         .setKey(ByteString.copyFromUtf8("k"))
@@ -29,7 +28,7 @@ class RefusalCodecTest {
         .setPresent(-2);
   }
 
-  private static RefusalReason reason(Builder message) {
+  private static RefusalReason reason(dev.ordinal.proto.store.v1.Refusal.Builder message) {
     return RefusalCodec.refusal(message.build()).reason();
   }
 

@@ -102,10 +102,12 @@ public final class GpuVerdicts {
 
   /** Those of the {@link #faults} that also concern running tasks. */
   public SortedMap<String, String> fatalFaults(List<String> asked) {
-    return faults(
-        asked.stream()
-            .filter(id -> findings.get(id) instanceof Finding found && found.fault.isFatal())
-            .toList());
+    return faults(asked.stream().filter(this::isFatal).toList());
+  }
+
+  private boolean isFatal(String id) {
+    Finding finding = findings.get(id);
+    return finding != null && finding.fault.isFatal();
   }
 
   /** Those of the {@link #faults} under which running tasks must stop. */

@@ -85,7 +85,7 @@ public final class ServerTally {
   }
 
   private Optional<String> noteOn(Stage known, @Nullable String notes) {
-    return Stream.ofNullable(notes)
+    return Optional.ofNullable(notes).stream()
         .flatMap(all -> Stream.of(all.split(ContainerWarnings.BETWEEN_CHECKS, -1)))
         .filter(note -> note.startsWith(url(known) + " "))
         .findFirst();

@@ -159,8 +159,7 @@ final class DockerImages {
 
   /**
    * Whether a cached image stands for a tag of a registry, and was not built here. The image store
-   * of containerd gives every image its ID as its digest, so there a registry's host in the name
-   * must tell.
+   * of containerd gives every image its ID as its digest, so that proves nothing.
    */
   private boolean mayBeOutdated(String image, PayloadMessage.OfContainer container)
       throws InterruptedException {
@@ -170,8 +169,7 @@ final class DockerImages {
     String digest = digest(image, image);
     String id = engine.imageId(image).orElse("");
     return container.registryAuthentication() != null
-        || (digest != null
-            && (!digest.equals(id) || pulled.has(id) || image.matches("[^/]*[.:][^/]*/.*")));
+        || (digest != null && (!digest.equals(id) || pulled.has(id)));
   }
 
   /** Returns why it failed. A public image is pulled even if the logins cannot be read. */
