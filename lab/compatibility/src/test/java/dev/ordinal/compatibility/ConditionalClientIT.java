@@ -110,7 +110,8 @@ class ConditionalClientIT {
 
       assertThat(evaluate(check).succeeded()).isTrue();
       assertThat(client.snapshot().get(key).orElseThrow().lease()).hasValue(lease.id());
-      assertThat(Objects.requireNonNull(recordAfter(created).changes().getFirst().row()).lease()).hasValue(lease.id());
+      assertThat(Objects.requireNonNull(recordAfter(created).changes().getFirst().row()).lease())
+          .hasValue(lease.id());
       evaluate(Step.setTenure(key, Tenure.forever()));
       assertThat(client.snapshot().get(key).orElseThrow())
           .matches(row -> row.lease().isEmpty() && !row.hasTimeToLive());
@@ -152,7 +153,8 @@ class ConditionalClientIT {
             evaluate(Step.when(Condition.on(keys.getFirst()).value(EQUAL, largest)).then(keep))
                 .changed())
         .isTrue();
-    assertThat(recordAfter(order).changes()).allMatch(change -> Objects.requireNonNull(change.row()).lease().isEmpty());
+    assertThat(recordAfter(order).changes())
+        .allMatch(change -> Objects.requireNonNull(change.row()).lease().isEmpty());
     assertThat(client.snapshot().getAll(keys).values())
         .extracting(Row::value)
         .containsExactly(largest, largest);
