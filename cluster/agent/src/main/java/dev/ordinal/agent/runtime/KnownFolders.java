@@ -83,6 +83,9 @@ final class KnownFolders {
         && !(isAdopted && wasMount(service + path).isPresent())) {
       put(service + path, found);
     }
+    if (found.is(Finding.State.MOUNTED)) {
+      put(path, found); // A file system may have the same path.
+    }
     return found;
   }
 
