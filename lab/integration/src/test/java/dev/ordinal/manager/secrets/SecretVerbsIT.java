@@ -189,7 +189,7 @@ class SecretVerbsIT {
   void mistakesAreNamedWithoutTheValue() throws IOException {
     assertThat(run("put", "db", "hunter2")).startsWith("2 ").doesNotContain("hunter2");
     assertThat(put("db", "")).startsWith("2 ").contains("empty");
-    assertThat(put("db", "abc\0d")).startsWith("1 ").contains("zero byte");
+    assertThat(put("db", "abc\0d")).startsWith("1 ").contains("not text");
     assertThat(put("db", "x".repeat(65_536))).startsWith("0 ");
     assertThat(put("db", "x".repeat(65_537))).startsWith("1 ").contains("65536");
     assertThat(put("db", "x".repeat(1 << 20))).startsWith("1 ").contains("65536");
