@@ -33,6 +33,7 @@ class OneBrokenGpuIT {
     run(100, isSeenByDriver);
   }
 
+  @Tag("cluster")
   @Tag("long")
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
