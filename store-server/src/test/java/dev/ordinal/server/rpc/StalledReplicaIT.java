@@ -131,7 +131,10 @@ class StalledReplicaIT {
   @Test
   void aMajorityWhoseSyncsTakeTwoSecondsIsNotStalled() throws Exception {
     start(HeldState::applyingApart);
-    write();
+    long order = write();
+    for (int node : new int[] {1, 2, 3}) {
+      await().until(() -> cluster.status(node).getCurrentOrder() >= order);
+    }
     Stream.of(1, 2, 3)
         .filter(node -> node != leader)
         .forEach(node -> logs.get(node - 1).slow(Duration.ofSeconds(2)));
