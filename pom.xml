@@ -28,6 +28,7 @@
     <module>consensus</module>
     <module>client</module>
     <module>journal</module>
+    <module>placer</module>
     <module>base/terminal</module>
     <module>base/http</module>
     <module>store-server</module>
@@ -169,6 +170,11 @@
       <dependency>
         <groupId>dev.ordinal</groupId>
         <artifactId>ordinal-consensus</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordinal</groupId>
+        <artifactId>ordinal-placer</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

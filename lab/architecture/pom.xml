@@ -20,6 +20,11 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-placer</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-journal</artifactId>
       <scope>test</scope>
     </dependency>

@@ -21,6 +21,10 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-placer</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-journal</artifactId>
     </dependency>
     <dependency>
