@@ -16,13 +16,5 @@
       <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-journal</artifactId>
     </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-proto</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.protobuf</groupId>
-      <artifactId>protobuf-java</artifactId>
-    </dependency>
   </dependencies>
 </project>
