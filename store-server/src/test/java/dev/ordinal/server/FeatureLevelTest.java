@@ -3,21 +3,25 @@ package dev.ordinal.server;
 import static dev.ordinal.server.testing.Requests.commit;
 import static dev.ordinal.server.testing.Requests.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.collect.Iterators;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.Head;
+import dev.ordinal.proto.admin.v1.Right;
 import dev.ordinal.proto.backup.v1.BasePart;
 import dev.ordinal.server.backup.RestorePlan;
 import dev.ordinal.server.config.Profile;
 import dev.ordinal.server.data.Formatting;
+import dev.ordinal.server.testing.AccessChanges;
 import dev.ordinal.server.testing.Requests;
 import dev.ordinal.server.testing.SavedStore;
 import dev.ordinal.server.testing.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +68,9 @@ class FeatureLevelTest {
       Head leader = head(store, store.awaitLeader());
       assertThat(leader.times().lastMillis()).as("level 0.1 records no time").isPositive();
       assertThat(leader.settings().level()).isEqualTo(FeatureLevel.OLDEST_SERVED);
+      var named = List.of(AccessChanges.grant("agents", Right.WRITE, "run/{identity}/"));
+      assertThatThrownBy(() -> AccessChanges.add(store.channel(store.awaitLeader()), named))
+          .hasMessageContaining("needs feature level 0.10");
       store.start(3);
       await().until(() -> head(store, 3).settings().level() == FeatureLevel.NEWEST);
       assertThat(head(store, 3).order()).isEqualTo(leader.order());

@@ -11,6 +11,11 @@ public sealed interface AccessRule {
   /**
    * Grants {@code role} the {@code right} on every key that begins with {@code prefix}.
    *
+   * <p>A part between slashes can be {@code {identity}}, which stands for the caller's name, with
+   * {@code %2F} for a slash and {@code %25} for a percent sign. At the end, as in {@code
+   * node/{identity}}, it covers that key and its folder, but no longer name. Double the opening
+   * brace to mean the text itself.
+   *
    * @param prefix null: on all keys
    */
   record Grant(String role, Right right, @Nullable Key prefix) implements AccessRule {}

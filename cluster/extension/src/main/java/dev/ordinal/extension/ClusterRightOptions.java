@@ -98,6 +98,7 @@ final class ClusterRightOptions implements RightOptions {
 
   @Override
   public void check(AccessControl access, List<AccessRule> added) {
+    StoredRights.refuseIdentityOnClusters(added);
     StoredRights.refuseSubmittingTeam(access, added);
   }
 

@@ -40,7 +40,7 @@ public final class IdentityRights {
     grants.forEach((identity, own) -> {
       List<Rule.Grant> all = new ArrayList<>(own);
       all.addAll(common);
-      byIdentity.put(identity, new Rights(all));
+      byIdentity.put(identity, new Rights(all).of(identity));
     });
     ofEverybody = new Rights(common);
     enforced = rules.contains(new Rule.Enforced());
@@ -73,8 +73,12 @@ public final class IdentityRights {
         .anyMatch(rights -> rights.allow(RequiredRight.ADMINISTRATOR));
   }
 
-  /** The rights of {@code identity}; {@link #EVERYBODY} gives those of anonymous callers. */
+  /**
+   * The rights of {@code identity}; {@link #EVERYBODY} gives those of anonymous callers. Nothing is
+   * kept for a caller that no rule names, because there can be any number of them.
+   */
   public Rights of(String identity) {
-    return byIdentity.getOrDefault(identity, ofEverybody);
+    Rights named = byIdentity.get(identity);
+    return named == null ? ofEverybody.of(identity) : named;
   }
 }

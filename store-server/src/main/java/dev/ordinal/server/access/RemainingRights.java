@@ -62,7 +62,7 @@ public final class RemainingRights {
   }
 
   private Stream<String> despite(Rule.Grant removed) {
-    Optional<Rule.Grant> wider = kept.covering(removed.role(), removed);
+    Optional<Rule.Grant> wider = kept.covering(removed.role(), removed, IdentityRights.EVERYBODY);
     if (wider.isPresent()) {
       return Stream.of(
           "role %s may still %s, because it may %s"
@@ -85,7 +85,7 @@ public final class RemainingRights {
   private Optional<String> stillAllowed(String identity, Rule.Grant lost) {
     for (String holder : List.of(identity, IdentityRights.EVERYBODY)) {
       for (String role : kept.rolesOf(holder)) {
-        Optional<Rule.Grant> other = kept.covering(role, lost);
+        Optional<Rule.Grant> other = kept.covering(role, lost, identity);
         if (other.isPresent()) {
           return Optional.of(
               "%s may still %s, because %s has role %s, which may %s"
@@ -102,9 +102,8 @@ public final class RemainingRights {
   }
 
   private static String words(Rule.Grant grant) {
-    return grant.right().verb()
-        + " "
-        + (grant.prefix().isEmpty() ? "all keys" : grant.prefix() + "*");
+    String keys = grant.prefix() + (grant.pattern().endsWithIdentity() ? "" : "*");
+    return grant.right().verb() + " " + (grant.prefix().isEmpty() ? "all keys" : keys);
   }
 
   /** Rules by role and by identity. */
@@ -139,8 +138,8 @@ public final class RemainingRights {
       return roles.getOrDefault(identity, List.of());
     }
 
-    Optional<Rule.Grant> covering(String role, Rule.Grant wanted) {
-      return grantsOf(role).stream().filter(grant -> grant.covers(wanted)).findFirst();
+    Optional<Rule.Grant> covering(String role, Rule.Grant wanted, String identity) {
+      return grantsOf(role).stream().filter(grant -> grant.covers(wanted, identity)).findFirst();
     }
   }
 }

@@ -1,14 +1,14 @@
 package dev.ordinal.server.access;
 
+import dev.ordinal.common.GrantPrefix;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The rights of one identity, merged over all its roles. */
@@ -17,23 +17,55 @@ public final class Rights {
   /** The ranges of each right: ascending and disjoint. */
   private final Map<Right, List<KeyRange>> ranges = new EnumMap<>(Right.class);
 
+  /** The grants with the caller's name, which give nothing until {@link #of} fills it in. */
+  private final List<Unfilled> unfilled = new ArrayList<>();
+
+  private record Unfilled(Right right, GrantPrefix prefix) {}
+
   Rights(Collection<Rule.Grant> grants) {
-    for (Right right : Right.values()) {
-      TreeSet<Key> prefixes = new TreeSet<>();
-      for (Rule.Grant grant : grants) {
-        if (grant.right().includes(right)) {
-          prefixes.add(grant.prefix());
-        }
+    for (Rule.Grant grant : grants) {
+      GrantPrefix prefix = grant.pattern();
+      if (prefix.hasIdentity()) {
+        unfilled.add(new Unfilled(grant.right(), prefix));
+      } else {
+        add(grant.right(), covered(prefix, IdentityRights.EVERYBODY));
       }
-      ranges.put(right, joined(prefixes));
+    }
+    ranges.replaceAll((_, all) -> joined(all));
+  }
+
+  private Rights(Rights common, String identity) {
+    common.ranges.forEach((right, all) -> ranges.put(right, new ArrayList<>(all)));
+    common.unfilled.forEach(grant -> add(grant.right(), covered(grant.prefix(), identity)));
+    ranges.replaceAll((_, all) -> joined(all));
+  }
+
+  /** These rights for a caller with this name. */
+  Rights of(String identity) {
+    return unfilled.isEmpty() ? this : new Rights(this, identity);
+  }
+
+  /** The keys that {@code prefix} stands for if {@code identity} calls. */
+  static List<KeyRange> covered(GrantPrefix prefix, String identity) {
+    List<KeyRange> covered = new ArrayList<>(2);
+    prefix.keyFor(identity).ifPresent(key -> covered.add(KeyRange.of(Key.wrap(key))));
+    prefix.prefixFor(identity).ifPresent(key -> covered.add(KeyRange.under(Key.wrap(key))));
+    return covered;
+  }
+
+  private void add(Right granted, List<KeyRange> keys) {
+    for (Right right : Right.values()) {
+      if (granted.includes(right)) {
+        ranges.computeIfAbsent(right, _ -> new ArrayList<>()).addAll(keys);
+      }
     }
   }
 
   /** Merges adjacent ranges: the rights on a/ and a0 allow one read from a/ to a1. */
-  private static List<KeyRange> joined(SortedSet<Key> prefixes) {
+  private static List<KeyRange> joined(List<KeyRange> all) {
+    all.sort(Comparator.comparing(KeyRange::start));
     List<KeyRange> joined = new ArrayList<>();
-    for (Key prefix : prefixes) {
-      KeyRange next = KeyRange.under(prefix);
+    for (KeyRange next : all) {
       KeyRange last = joined.isEmpty() ? null : joined.getLast();
       if (last == null || (last.end() != null && last.end().compareTo(next.start()) < 0)) {
         joined.add(next);
@@ -53,7 +85,7 @@ public final class Rights {
     return cover(need) || Campaigns.onElection(need).filter(this::cover).isPresent();
   }
 
-  private boolean cover(RequiredRight need) {
+  boolean cover(RequiredRight need) {
     KeyRange wanted = need.range();
     for (KeyRange range : ranges.getOrDefault(need.right(), List.of())) {
       if (range.contains(wanted.start())) {

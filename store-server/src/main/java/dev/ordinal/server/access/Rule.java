@@ -1,9 +1,12 @@
 package dev.ordinal.server.access;
 
+import dev.ordinal.common.GrantPrefix;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Reserved;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,11 +17,43 @@ public sealed interface Rule {
   /** Turns access control on. Without this rule, everybody may do everything. */
   record Enforced() implements Rule {}
 
-  /** Whoever has {@code role} has {@code right} on the keys that begin with {@code prefix}. */
+  /**
+   * Whoever has {@code role} has {@code right} on the keys that begin with {@code prefix}.
+   *
+   * @param prefix written as {@link GrantPrefix} reads it
+   */
   record Grant(String role, Right right, Key prefix) implements Rule {
-    /** Whether this grant allows everything that {@code other} does. */
-    boolean covers(Grant other) {
-      return right.includes(other.right) && KeyRange.under(prefix).contains(other.prefix);
+    public GrantPrefix pattern() {
+      return GrantPrefix.parse(prefix.bytes());
+    }
+
+    /** The keys that it can cover for some caller. Whoever grants it must administer them. */
+    public KeyRange scope() {
+      return KeyRange.under(Key.wrap(pattern().beginning()));
+    }
+
+    /**
+     * Whether this grant allows {@code identity} everything that {@code other} does.
+     *
+     * @param identity {@link IdentityRights#EVERYBODY} asks whether that holds for every caller
+     */
+    boolean covers(Grant other, String identity) {
+      if (!right.includes(other.right)) {
+        return false;
+      } else if (identity.equals(IdentityRights.EVERYBODY)) {
+        return pattern().covers(other.pattern());
+      }
+      Rights given = new Rights(List.of(this)).of(identity);
+      return Rights.covered(other.pattern(), identity).stream()
+          .allMatch(range -> given.cover(new RequiredRight(other.right, range)));
+    }
+
+    /** A name has its own kind of row, so that no row of a plain grant is ever read as one. */
+    private String row() {
+      GrantPrefix pattern = pattern();
+      return pattern.hasIdentity()
+          ? String.join("/", "identity-grant", text(role), right.word(), text(prefix))
+          : String.join("/", "grant", text(role), right.word(), text(scope().start()));
     }
   }
 
@@ -104,8 +139,7 @@ public sealed interface Rule {
                       : "issuer/" + text(issuer) + Signer.ISSUER_END + text(name);
               case Member(String role, String identity) ->
                   "member/" + text(role) + "/" + text(identity);
-              case Grant(String role, Right right, Key prefix) ->
-                  String.join("/", "grant", text(role), right.word(), text(prefix));
+              case Grant grant -> grant.row();
             });
   }
 
@@ -121,7 +155,8 @@ public sealed interface Rule {
       case "signer" -> words.length == 2 ? new Signer(utf8(words[1])) : null;
       case "issuer" -> words.length == 2 ? signer(words[1].split(Signer.ISSUER_END, 2)) : null;
       case "member" -> words.length == 2 ? member(words[1].split("/", 2)) : null;
-      case "grant" -> words.length == 2 ? grant(words[1].split("/", 3)) : null;
+      case "grant" -> words.length == 2 ? grant(words[1], GrantPrefix::quoted) : null;
+      case "identity-grant" -> words.length == 2 ? identityGrant(words[1]) : null;
       default -> null;
     };
   }
@@ -136,8 +171,14 @@ public sealed interface Rule {
     return words.length == 2 ? new Member(utf8(words[0]), utf8(words[1])) : null;
   }
 
-  private static @Nullable Rule grant(String[] words) {
+  private static @Nullable Rule identityGrant(String row) {
+    Grant grant = grant(row, UnaryOperator.identity());
+    return grant != null && grant.pattern().hasIdentity() ? grant : null;
+  }
+
+  private static @Nullable Grant grant(String row, UnaryOperator<byte[]> written) {
+    String[] words = row.split("/", 3);
     Right right = words.length == 3 ? Right.of(words[1]) : null;
-    return right == null ? null : new Grant(utf8(words[0]), right, bytes(words[2]));
+    return right == null ? null : new Grant(utf8(words[0]), right, Key.wrap(written.apply(bytes(words[2]).bytes())));
   }
 }

@@ -74,9 +74,9 @@ public record TransactionNeeds(List<RequiredRight> needs, SortedSet<Long> leases
     KeyRange written = written(operation);
     if (!written.overlaps(Reserved.ALL)) {
       needs.add(new RequiredRight(Right.WRITE, written));
-    } else if (Rule.of(written.start()) instanceof Rule.Grant(_, _, Key prefix)
+    } else if (Rule.of(written.start()) instanceof Rule.Grant grant
         && written.equals(KeyRange.of(written.start()))) {
-      needs.add(new RequiredRight(Right.ADMIN, KeyRange.under(prefix)));
+      needs.add(new RequiredRight(Right.ADMIN, grant.scope()));
     } else {
       needs.add(RequiredRight.ADMINISTRATOR);
     }

@@ -4,7 +4,6 @@ import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.state.LeaseBounds;
 import dev.ordinal.journal.transaction.Key;
-import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Ownership;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.proto.store.v1.OpenSession;
@@ -113,7 +112,7 @@ public final class Authorizer {
       if (rule instanceof Rule.Member member && concerns(member, who)) {
         roles.add(member.role());
       } else if (rule instanceof Rule.Grant grant
-          && rights.reach(new RequiredRight(Right.ADMIN, KeyRange.under(grant.prefix())))) {
+          && rights.reach(new RequiredRight(Right.ADMIN, grant.scope()))) {
         roles.add(grant.role());
       }
     }

@@ -91,7 +91,7 @@ public final class ClientServices {
     LeaseService leases = new LeaseService(replica.journal(), access);
     RetentionService retention = new RetentionService(replica.journal(), facts.node());
     AdminService admin = new AdminService(replica, commits, facts, leaders);
-    AccessService rules = new AccessService(access);
+    AccessService rules = new AccessService(replica.journal(), access);
     return List.of(
         storeService(),
         new BackupService(backend, facts.folder(), threads.timer).bindService(),

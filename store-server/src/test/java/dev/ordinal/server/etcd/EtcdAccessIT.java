@@ -76,6 +76,8 @@ class EtcdAccessIT {
                 AccessChanges.grant("app", Right.WRITE, "etcd/app/"),
                 AccessChanges.grant("app", Right.READ, "etcd/public/"),
                 AccessChanges.grant("app", Right.SUBSCRIBE, "etcd/app/"),
+                AccessChanges.grant("agents", Right.WRITE, "etcd/run/{identity}"),
+                AccessChanges.member("agents", "n1"),
                 AccessChanges.member("app", "app"),
                 AccessChanges.member("app", "greedy"),
                 AccessChanges.member("app", "waiter")));
@@ -117,6 +119,16 @@ class EtcdAccessIT {
     assertThatThrownBy(() -> Etcd.put(app, "other", "v")).hasMessage(DENIED);
     assertThatThrownBy(() -> Etcd.get(app, "other")).hasMessage(DENIED);
     assertThatThrownBy(() -> Etcd.get(channelOf("stranger"), "app/k")).hasMessage(DENIED);
+  }
+
+  @Test
+  void aGrantCanHaveTheCallersName() {
+    ManagedChannel agent = channelOf("n1");
+    Etcd.put(agent, "run/n1/k", "v");
+
+    assertThat(Etcd.kv(agent).range(Etcd.under("run/n1").build()).getCount()).isEqualTo(1);
+    assertThatThrownBy(() -> Etcd.put(agent, "run/n10/k", "v")).hasMessage(DENIED);
+    assertThatThrownBy(() -> Etcd.get(agent, "run/n10")).hasMessage(DENIED);
   }
 
   @Test

@@ -4,11 +4,13 @@ import com.google.protobuf.ByteString;
 import dev.ordinal.client.Internals;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
+import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.admin.AccessChange;
 import dev.ordinal.client.admin.AccessControl;
 import dev.ordinal.client.admin.AccessRule;
 import dev.ordinal.client.admin.AccessRules;
 import dev.ordinal.client.internal.call.Calls;
+import dev.ordinal.common.GrantPrefix;
 import dev.ordinal.proto.admin.v1.AccessGrpc;
 import dev.ordinal.proto.admin.v1.ChangeAccessReply;
 import dev.ordinal.proto.admin.v1.ChangeAccessRequest;
@@ -20,13 +22,22 @@ import dev.ordinal.proto.admin.v1.Right;
 import dev.ordinal.proto.admin.v1.ShowAccessReply;
 import dev.ordinal.proto.admin.v1.ShowAccessRequest;
 import dev.ordinal.proto.admin.v1.TokenKey;
+import dev.ordinal.proto.store.v1.StatusReply;
+import dev.ordinal.proto.store.v1.StatusRequest;
+import dev.ordinal.proto.store.v1.StoreGrpc;
 import java.util.List;
 import java.util.Optional;
 
 /** Implements {@link AccessControl}: reads go to any replica, changes to the leader. */
 final class StoreAccess implements AccessControl {
 
+  /** Its replicas take {@code {identity}} in a prefix for plain text. */
+  private static final String LEVEL_WITHOUT_IDENTITY = "0.9";
+
   private final Calls calls;
+
+  /** The store's level never falls. */
+  private volatile boolean fillsIdentity;
 
   StoreAccess(Calls calls) {
     this.calls = calls;
@@ -37,7 +48,43 @@ final class StoreAccess implements AccessControl {
     ShowAccessReply reply =
         calls.ask(
             AccessGrpc.getShowMethod(), ShowAccessRequest.getDefaultInstance(), Calls.Route.ANY);
-    return new AccessRules(reply.getIdentity(), known(reply.getRulesList()));
+    List<AccessRule> rules = known(reply.getRulesList());
+    boolean isText = rules.stream().anyMatch(StoreAccess::hasIdentity) && !fillsIdentity(Calls.Route.ANY);
+    return new AccessRules(
+        reply.getIdentity(), isText ? rules.stream().map(StoreAccess::quoted).toList() : rules);
+  }
+
+  private static boolean hasIdentity(AccessRule rule) {
+    return rule instanceof AccessRule.Grant(_, _, Key prefix)
+        && prefix != null
+        && GrantPrefix.parse(prefix.toBytes()).hasIdentity();
+  }
+
+  private static AccessRule quoted(AccessRule rule) {
+    return rule instanceof AccessRule.Grant(String role, AccessRule.Right right, Key prefix)
+            && prefix != null
+            && hasIdentity(rule)
+        ? new AccessRule.Grant(role, right, Key.of(GrantPrefix.quoted(prefix.toBytes())))
+        : rule;
+  }
+
+  /** A caller that may not ask has no right at all, so the answer makes no difference to it. */
+  private boolean fillsIdentity(Calls.Route route) {
+    if (!fillsIdentity) {
+      try {
+        StatusReply status =
+            calls.ask(StoreGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), route);
+        if (status.getFeatureLevel().equals(LEVEL_WITHOUT_IDENTITY)) {
+          return false;
+        }
+        fillsIdentity = true;
+      } catch (OrdinalException e) {
+        if (e.kind() != OrdinalException.Kind.REFUSED) {
+          throw e;
+        }
+      }
+    }
+    return true;
   }
 
   @Override
@@ -55,8 +102,13 @@ final class StoreAccess implements AccessControl {
     return send(request(List.of(), rules).setForce(force).setStrict(true));
   }
 
-  private static ChangeAccessRequest.Builder request(
+  private ChangeAccessRequest.Builder request(
       List<? extends AccessRule> add, List<? extends AccessRule> remove) {
+    if (add.stream().anyMatch(StoreAccess::hasIdentity) && !fillsIdentity(Calls.Route.LEADER)) {
+      throw new OrdinalException(
+          OrdinalException.Kind.REFUSED,
+          "{identity} in a prefix needs feature level 0.10: upgrade and start all replicas first");
+    }
     return ChangeAccessRequest.newBuilder()
         .addAllAdd(add.stream().map(StoreAccess::message).toList())
         .addAllRemove(remove.stream().map(StoreAccess::message).toList());

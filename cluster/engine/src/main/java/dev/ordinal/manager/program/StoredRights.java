@@ -4,6 +4,7 @@ import com.google.common.collect.Iterables;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.admin.AccessControl;
 import dev.ordinal.client.admin.AccessRule;
+import dev.ordinal.common.GrantPrefix;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.access.VoidingRights;
 import java.nio.charset.StandardCharsets;
@@ -36,6 +37,24 @@ public final class StoredRights {
           gained.getFirst()
               + " could then write under ecs/submitted/, and so run any definition in any share;"
               + " give that right only outside teams, which use 'batch submit --scheduler'");
+    }
+  }
+
+  /**
+   * Throws {@link IllegalArgumentException} if one of {@code added} has the caller's name among the
+   * keys of clusters. Managers do not fill it in.
+   */
+  public static void refuseIdentityOnClusters(List<AccessRule> added) {
+    for (AccessRule rule : added) {
+      if (rule instanceof AccessRule.Grant(_, _, Key prefix) && prefix != null) {
+        GrantPrefix pattern = GrantPrefix.parse(prefix.toBytes());
+        String beginning = new String(pattern.beginning(), StandardCharsets.UTF_8);
+        if (pattern.hasIdentity() && VoidingRights.isOfClusters(beginning)) {
+          throw new IllegalArgumentException(
+              "rights on clusters cannot have {identity}, as '%s' does; name each one instead"
+                  .formatted(prefix));
+        }
+      }
     }
   }
 

@@ -47,6 +47,11 @@ public final class VoidingRights {
     grants.add(new Grant(role, right.toLowerCase(Locale.ROOT), prefix));
   }
 
+  /** Whether {@code prefix} lies among the keys that the cluster manager interprets. */
+  public static boolean isOfClusters(String prefix) {
+    return !prefix.startsWith("ecs/user/") && ROWS.stream().anyMatch(prefix::startsWith);
+  }
+
   public void addMember(String role, String identity) {
     members.put(role, identity);
   }

@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The manual's example of a grant for a team. */
+/** The manual's examples of grants. */
 class ManualGrantIT {
   private static final Amounts CPU = Amounts.of("cpu", 8);
   private static final Key OWN = Key.of("quota/shop/main");
@@ -24,15 +24,10 @@ class ManualGrantIT {
 
   @Test
   void itReachesOnlyTheTeamsOwnQuota(@TempDir Path folder) throws IOException {
-    String grant =
-        Files.readAllLines(Path.of("../../docs/operate/access.md")).stream()
-            .filter(line -> line.startsWith("./ordinal access grant shop "))
-            .findFirst()
-            .orElseThrow();
     try (StoreWithRules store = new StoreWithRules(folder)) {
       Transaction quotas = Transaction.blind().createPool(OWN, CPU).createPool(OTHER, CPU).build();
       store.administrator().commit(quotas).orThrow();
-      StoreWithRules.Result granted = store.run("boss", grant.substring("./ordinal ".length()));
+      StoreWithRules.Result granted = store.run("boss", grantOf("shop"));
       assertThat(granted.code()).as(granted.text()).isZero();
 
       try (OrdinalClient shop = store.as("shop").build();
@@ -41,6 +36,44 @@ class ManualGrantIT {
         assertThat(shop.commit(placeOn(OTHER))).isInstanceOf(Outcome.Invalid.class);
       }
     }
+  }
+
+  @Test
+  void oneRoleGivesEachAgentItsOwnKeys(@TempDir Path folder) throws IOException {
+    try (StoreWithRules store = new StoreWithRules(folder)) {
+      StoreWithRules.Result granted = store.run("boss", grantOf("agents"));
+      assertThat(granted.code()).as(granted.text()).isZero();
+
+      assertThat(store.run("n1", "put node/n1 up").code()).isZero();
+      assertThat(store.run("n1", "put run/n1/web up").code()).isZero();
+      assertThat(store.run("n1", "put node/n10 up").code()).isNotZero();
+      assertThat(store.run("n2", "put node/n2 up").code()).isNotZero();
+      assertThat(store.run("n1", "access show").text()).contains("node/n1, node/n1/*", "run/n1/*");
+      assertThat(store.run("boss", "access list").text()).contains("run/{identity}/*");
+
+      assertThat(store.run("boss", "access grant agents --to *").code()).isZero();
+      assertThat(store.run("n2", "put node/n2 up").code()).isZero();
+      assertThat(store.run("boss", "access show *").text()).doesNotContain("run/");
+      assertThat(store.run("boss", "access revoke agents --write node/{identity}").code()).isZero();
+      assertThat(store.run("n2", "put node/n2 up").code()).isNotZero();
+
+      for (String unsafe :
+          List.of("{identity}/", "a{identity}/", "a/{identity}-", "a/{identity}/{identity}")) {
+        assertThat(store.run("boss", "access grant agents --read " + unsafe).text())
+            .contains("can have {identity} once", unsafe);
+      }
+      assertThat(store.run("boss", "access grant agents --use-secret of/{identity}").text())
+          .contains("rights on clusters cannot have {identity}");
+    }
+  }
+
+  private static String grantOf(String role) throws IOException {
+    return Files.readAllLines(Path.of("../../docs/operate/access.md")).stream()
+        .filter(line -> line.startsWith("./ordinal access grant " + role + " "))
+        .findFirst()
+        .orElseThrow()
+        .substring("./ordinal ".length())
+        .replace("'", "");
   }
 
   private static Transaction placeOn(Key quota) {

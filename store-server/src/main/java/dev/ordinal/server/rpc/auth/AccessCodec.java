@@ -1,7 +1,9 @@
 package dev.ordinal.server.rpc.auth;
 
 import com.google.protobuf.ByteString;
+import dev.ordinal.common.GrantPrefix;
 import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.proto.admin.v1.AccessRule;
 import dev.ordinal.proto.admin.v1.Enforced;
 import dev.ordinal.proto.admin.v1.Grant;
@@ -55,7 +57,7 @@ final class AccessCodec {
           new Rule.Grant(
               role(message.getGrant().getRole()),
               right(message.getGrant().getRight()),
-              ReadQuery.key(message.getGrant().getPrefix()));
+              prefix(message.getGrant().getPrefix()));
       case MEMBERSHIP ->
           new Rule.Member(
               role(message.getMembership().getRole()),
@@ -76,6 +78,20 @@ final class AccessCodec {
       throw Errors.malformed("%s is %s, was %s".formatted(what, Names.FORM, Names.quoted(text)));
     }
     return text;
+  }
+
+  private static Key prefix(ByteString written) {
+    Key prefix = ReadQuery.key(written);
+    int allowed = Limits.STANDARD.keyBytesMax();
+    if (prefix.length() > allowed) {
+      throw Errors.limit("key bytes", prefix.length(), allowed);
+    } else if (!GrantPrefix.parse(prefix.bytes()).isValid()) {
+      throw Errors.malformed(
+          "a prefix can have {identity} once, after a '/' and before a '/' or the end, as in"
+              + " 'run/{identity}/', was '%s'; write {{identity} for the text itself"
+                  .formatted(prefix));
+    }
+    return prefix;
   }
 
   private static String keyName(String name) {

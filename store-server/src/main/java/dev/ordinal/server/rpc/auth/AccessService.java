@@ -1,7 +1,9 @@
 package dev.ordinal.server.rpc.auth;
 
+import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.codec.CommandEncoder;
 import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.proto.admin.v1.ChangeAccessReply;
@@ -44,9 +46,11 @@ public final class AccessService {
 
   private static final int NAMED_BYTES_MAX = 1_000;
 
+  private final Journal journal;
   private final Authorizer access;
 
-  public AccessService(Authorizer access) {
+  public AccessService(Journal journal, Authorizer access) {
+    this.journal = journal;
     this.access = access;
   }
 
@@ -87,6 +91,14 @@ public final class AccessService {
       return;
     }
     requireRoom(change, subject(call));
+    if (!isUnderstoodByAll(change)) {
+      call.answerLinearizably(
+          TrafficClass.PAGE,
+          _ -> {
+            throw isUnderstoodByAll(change) ? Errors.rulesChanged() : olderNodes();
+          });
+      return;
+    }
     Revocations revoked = policy.revoked().after(change);
     if (!revoked.equals(policy.revoked())) {
       writes.add(revoked.write());
@@ -95,6 +107,19 @@ public final class AccessService {
         List.of(
             Command.newBuilder().setTransaction(CommandEncoder.encode(Transaction.blind(writes)))),
         outcome -> reply.setOrder(call.expect(Outcome.Committed.class, outcome).order()).build());
+  }
+
+  /** A replica below level 0.10 would ignore a grant with the caller's name. */
+  private boolean isUnderstoodByAll(RuleChange change) {
+    return journal.head().settings().level().isAtLeast(FeatureLevel.V0_10)
+        || change.add().keySet().stream()
+            .noneMatch(rule -> rule instanceof Rule.Grant grant && grant.pattern().hasIdentity());
+  }
+
+  private static RequestFailure olderNodes() {
+    return Errors.of(
+        ErrorReason.OLDER_NODES,
+        "{identity} in a prefix needs feature level 0.10: upgrade and start all replicas first");
   }
 
   private static Principal subject(RpcCall<?> call) {

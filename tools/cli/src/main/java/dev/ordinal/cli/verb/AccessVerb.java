@@ -169,7 +169,10 @@ public final class AccessVerb {
     }
   }
 
-  @Command(name = "grant", description = "Gives rights to a role, and the role to identities.")
+  @Command(name = "grant", description = {
+        "Gives rights to a role, and the role to identities.",
+        "In a PREFIX, a part {identity} stands for the caller's name, as in run/{identity}/."
+      })
   int grant(
       @Mixin Role role,
       @Option(

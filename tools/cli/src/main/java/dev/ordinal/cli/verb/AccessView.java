@@ -3,11 +3,16 @@ package dev.ordinal.cli.verb;
 import dev.ordinal.cli.print.Shown;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.admin.AccessRule;
+import dev.ordinal.common.GrantPrefix;
 import dev.ordinal.common.Printable;
 import dev.ordinal.terminal.Table;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Access rules for display.
@@ -24,17 +29,43 @@ record AccessView(
     List<String> tokenKeys,
     List<IssuerKey> issuerKeys) {
 
-  record Grant(String role, String right, Shown.Bytes prefix) {
+  /**
+   * A grant.
+   *
+   * @param keys what it covers, for people
+   */
+  record Grant(String role, String right, Shown.Bytes prefix, String keys) {
     static Grant of(AccessRule.Grant grant) {
       Key prefix = grant.prefix();
+      byte[] written = prefix == null ? new byte[0] : prefix.toBytes();
+      String text = text(written);
       return new Grant(
           grant.role(),
           grant.right().name().toLowerCase(Locale.ROOT),
-          Shown.Bytes.of(prefix == null ? new byte[0] : prefix.toBytes()));
+          Shown.Bytes.of(written),
+          GrantPrefix.parse(written).endsWithIdentity() ? text + ", " + text + "/*" : text + "*");
     }
 
-    String keys() {
-      return (prefix.text() == null ? "base64 " + prefix.base64() : prefix.text()) + "*";
+    /** With the name of {@code who} filled in; empty if it gives that caller nothing. */
+    private Optional<Grant> givenTo(String who) {
+      String text = prefix.text();
+      GrantPrefix pattern =
+          GrantPrefix.parse(
+              text == null
+                  ? Base64.getDecoder().decode(Objects.requireNonNull(prefix.base64()))
+                  : text.getBytes(StandardCharsets.UTF_8));
+      if (!pattern.hasIdentity()) {
+        return Optional.of(this);
+      }
+      String key = pattern.keyFor(who).map(own -> text(own) + ", ").orElse("");
+      return pattern
+          .prefixFor(who)
+          .map(own -> new Grant(role, right, prefix, key + text(own) + "*"));
+    }
+
+    private static String text(byte[] key) {
+      Shown.Bytes shown = Shown.Bytes.of(key);
+      return Objects.requireNonNullElse(shown.text(), "base64 " + shown.base64());
     }
   }
 
@@ -68,7 +99,7 @@ record AccessView(
             .filter(member -> member.identity().equals(who) || member.identity().equals("*"))
             .toList();
     List<String> roles = own.stream().map(Member::role).toList();
-    List<Grant> rights = grants.stream().filter(grant -> roles.contains(grant.role())).toList();
+    List<Grant> rights = grants.stream().filter(grant -> roles.contains(grant.role())).flatMap(grant -> grant.givenTo(who).stream()).toList();
     return new AccessView(who, enforced, rights, own, List.of(), List.of());
   }
 

@@ -4,6 +4,7 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.admin.AccessRule;
 import dev.ordinal.client.admin.AccessRule.Grant;
 import dev.ordinal.client.admin.AccessRule.Right;
+import dev.ordinal.common.GrantPrefix;
 import dev.ordinal.console.view.KeyNames;
 import java.util.HashSet;
 import java.util.List;
@@ -47,6 +48,29 @@ public record Viewer(String identity, List<Grant> grants) {
 
   public boolean may(Right right, Key prefix) {
     return may(right, Optional.of(prefix));
+  }
+
+  /** Whether the viewer may read this one key, if not the longer ones. */
+  public boolean mayRead(Key key) {
+    return may(Right.READ, key) || ownKeys().contains(key);
+  }
+
+  /** The single keys that the viewer may read because a grant ends with its name, ascending. */
+  public List<Key> ownKeys() {
+    return patterns(Right.READ)
+        .flatMap(pattern -> pattern.keyFor(identity).stream())
+        .filter(key -> key.length <= Key.BYTES_MAX)
+        .map(Key::of)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** Throws {@link Denied} unless {@link #mayRead} holds. */
+  public void requireReadable(Key key) {
+    if (!mayRead(key)) {
+      throw lacks(Right.READ, Optional.of(key));
+    }
   }
 
   public boolean isAnonymous() {
@@ -99,9 +123,16 @@ public record Viewer(String identity, List<Grant> grants) {
   }
 
   private Stream<Optional<Key>> granted(Right right) {
+    return patterns(right)
+        .flatMap(pattern -> pattern.prefixFor(identity).stream())
+        .filter(prefix -> prefix.length <= Key.BYTES_MAX)
+        .map(prefix -> prefix.length == 0 ? Optional.empty() : Optional.of(Key.of(prefix)));
+  }
+
+  private Stream<GrantPrefix> patterns(Right right) {
     return grants.stream()
         .filter(grant -> grant.right().includes(right))
-        .map(grant -> Optional.ofNullable(grant.prefix()));
+        .map(grant -> GrantPrefix.parse(grant.prefix() == null ? new byte[0] : grant.prefix().toBytes()));
   }
 
   private static boolean covers(Optional<Key> shorter, Optional<Key> longer) {

@@ -123,7 +123,7 @@ public record DataPages(Sources sources) {
 
   KeyPage key(PageRequest request) {
     Key key = request.requiredKey("key");
-    request.viewer().require(Right.READ, key);
+    request.viewer().requireReadable(key);
     Row row = sources.snapshot(request.at()).get(key).orElse(null);
     ShownContent content = row == null ? null : ShownContent.of(row, ShownContent.WHOLE);
     List<Version> versions = new ArrayList<>();

@@ -108,7 +108,7 @@ record JournalPages(Sources sources) {
   private Comparison changes(JournalRecord record, Viewer viewer) {
     List<Change> shown = record.changes().stream().limit(Comparison.ENTRIES_MAX).toList();
     List<Key> readable =
-        shown.stream().map(Change::key).filter(key -> viewer.may(Right.READ, key)).toList();
+        shown.stream().map(Change::key).filter(viewer::mayRead).toList();
     Snapshot before = sources.snapshot(OptionalLong.of(record.order().value() - 1));
     Map<Key, Row> old = before.getAll(readable);
     return new Comparison(

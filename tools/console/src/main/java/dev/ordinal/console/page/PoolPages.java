@@ -111,7 +111,7 @@ record PoolPages(Sources sources, LivePools live) {
   /** The store knows the holders only for the present. */
   Page<Holder> holders(PageRequest request) {
     Key pool = request.requiredKey("key");
-    request.viewer().require(Right.READ, pool);
+    request.viewer().requireReadable(pool);
     return page(
         readable(request, Optional.empty()),
         range -> sources.client().holders(pool, range),
