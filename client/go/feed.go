@@ -3,11 +3,10 @@ package ordinal
 import (
 	"context"
 	"errors"
-	"io"
 	"sync"
 	"time"
 
-	"google.golang.org/grpc/codes"
+	pb "example.com/ordinal/internal/storepb"
 )
 
 const (
@@ -34,7 +33,7 @@ type feed struct {
 
 	mu     sync.Mutex
 	at     *position // Without one, the next stream begins with the state.
-	stream *stream
+	stream *stream[pb.SubscribeReply]
 	// The beginning of the present outage, and its last failure, which is nil while a replica serves.
 	unservedSince time.Time
 	failure       *failure
@@ -73,7 +72,9 @@ func (f *feed) follow(ctx context.Context, address string, deliver func(event) b
 	f.replicas.learnMembers(ctx, address)
 	at := f.position()
 	request := f.scope.request(at, f.replicas.allowStale)
-	stream, err := f.replicas.subscribe(ctx, address, request, f.silenceLimit)
+	stream, err := openStream(ctx, f.replicas, address, f.silenceLimit, func(ctx context.Context, conn *connection) (receiver[pb.SubscribeReply], error) {
+		return pb.NewStoreClient(conn).Subscribe(ctx, request)
+	})
 	if err != nil {
 		return err
 	}
@@ -92,12 +93,16 @@ func (f *feed) follow(ctx context.Context, address string, deliver func(event) b
 	return err
 }
 
-func (f *feed) read(stream *stream, decoder *decoder, deliver func(event) bool) error {
-	for began := time.Now(); ; {
+func (f *feed) read(stream *stream[pb.SubscribeReply], decoder *decoder, deliver func(event) bool) error {
+	for began, isLoading := time.Now(), false; ; {
 		reply, err := stream.next()
 		if err != nil {
 			return err
 		}
+		if state := reply.GetState(); state != nil {
+			isLoading = !state.GetLast()
+		}
+		stream.adaptLimit(isLoading)
 		if reply.GetRecords() != nil || time.Since(began) >= servedMin {
 			f.update(func() { f.failure = nil })
 		}
@@ -120,18 +125,9 @@ func (f *feed) read(stream *stream, decoder *decoder, deliver func(event) bool) 
 
 // recover prepares the next stream, or returns the error if a retry does not help.
 func (f *feed) recover(address string, ended error) error {
-	failed := failureOf(ended)
-	// The source of the token, or a file that is being renewed, may work again soon.
-	lacksCredentials := f.wasServed && errors.Is(ended, ErrDenied)
-	switch {
-	case lacksCredentials:
-		failed = &failure{code: codes.Unauthenticated, text: ended.Error()}
-	case failed == nil:
+	failed, isOfReplica := streamFailure(address, ended, f.wasServed)
+	if failed == nil {
 		return ended
-	case ended == errSilent:
-		failed = &failure{code: codes.DeadlineExceeded, text: address + " has fallen silent"}
-	case ended == io.EOF:
-		failed = &failure{code: codes.Aborted, text: address + " has ended the stream"}
 	}
 	var previous *failure
 	f.update(func() {
@@ -142,8 +138,8 @@ func (f *feed) recover(address string, ended error) error {
 	if f.failures++; f.failures == failuresBeforeWarning {
 		f.replicas.log.Warn("ordinal: a stream cannot resume, and keeps trying", "replica", address, "error", failed.text)
 	}
-	if lacksCredentials {
-		return nil // The replica is not to blame.
+	if !isOfReplica {
+		return nil
 	}
 	return f.replicas.recover(address, failed, previous)
 }

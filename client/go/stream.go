@@ -3,9 +3,11 @@ package ordinal
 import (
 	"context"
 	"errors"
+	"io"
 	"time"
 
-	pb "example.com/ordinal/internal/storepb"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
 )
 
 const (
@@ -17,37 +19,46 @@ const (
 
 var errSilent = errors.New("silent")
 
-// A stream is one call of Subscribe. It notices when its replica falls silent.
-type stream struct {
+// A stream is one call whose replies include heartbeats. It notices when its replica falls silent.
+type stream[Reply any] struct {
 	conn    *connection
 	ctx     context.Context
 	cancel  context.CancelCauseFunc
-	replies chan *pb.SubscribeReply // It is closed after err is set.
+	replies chan *Reply // It is closed after err is set.
 	err     error
 
 	// limit is the longest wait for a reply. The time that the reader works does not count.
-	limit     time.Duration
-	isLoading bool
+	limit  time.Duration
+	waited time.Duration // It is the wait for the last reply.
 }
 
-func (r *replicas) subscribe(ctx context.Context, address string, request *pb.SubscribeRequest, limit time.Duration) (*stream, error) {
+// A receiver is the receiving half of a call.
+type receiver[Reply any] interface {
+	grpc.ClientStream
+	Recv() (*Reply, error)
+}
+
+// A streamStart begins the call of a stream, and sends its first message.
+type streamStart[Reply any] func(context.Context, *connection) (receiver[Reply], error)
+
+func openStream[Reply any](ctx context.Context, r *replicas, address string, limit time.Duration, start streamStart[Reply]) (*stream[Reply], error) {
 	store := r.store.header(address)
 	headed, conn, err := r.begin(ctx, store, r.announcedHistory())
 	if err != nil {
 		return nil, err
 	}
-	s := &stream{conn: conn, replies: make(chan *pb.SubscribeReply), limit: limit}
+	s := &stream[Reply]{conn: conn, replies: make(chan *Reply), limit: limit}
 	s.ctx, s.cancel = context.WithCancelCause(headed)
 	err = r.life.spawn(func() {
 		defer close(s.replies)
 		defer r.conns.release(conn)
-		s.err = s.receive(request, store)
+		s.err = s.receive(start, store)
 	})
 	return s, err
 }
 
-func (s *stream) receive(request *pb.SubscribeRequest, store storeHeader) error {
-	call, err := pb.NewStoreClient(s.conn).Subscribe(s.ctx, request)
+func (s *stream[Reply]) receive(start streamStart[Reply], store storeHeader) error {
+	call, err := start(s.ctx, s.conn)
 	if err != nil {
 		return store.checkError(err, nil)
 	}
@@ -70,24 +81,18 @@ func (s *stream) receive(request *pb.SubscribeRequest, store storeHeader) error 
 }
 
 // next returns the next reply, which may be a heartbeat.
-func (s *stream) next() (*pb.SubscribeReply, error) {
+func (s *stream[Reply]) next() (*Reply, error) {
 	since := time.Now()
 	reply, err := s.await(heartbeatOverdue)
 	if err == errSilent {
 		// The rest counts from now, so a pause of this process cannot use up the whole limit.
 		reply, err = s.await(s.limit - heartbeatOverdue)
 	}
-	if err != nil {
-		return nil, err
-	}
-	if state := reply.GetState(); state != nil {
-		s.isLoading = !state.GetLast()
-	}
-	s.limit = nextSilenceLimit(s.limit, time.Since(since), s.isLoading)
-	return reply, nil
+	s.waited = time.Since(since)
+	return reply, err
 }
 
-func (s *stream) await(limit time.Duration) (reply *pb.SubscribeReply, err error) {
+func (s *stream[Reply]) await(limit time.Duration) (reply *Reply, err error) {
 	isOpen := false
 	select {
 	case reply, isOpen = <-s.replies:
@@ -104,16 +109,29 @@ func (s *stream) await(limit time.Duration) (reply *pb.SubscribeReply, err error
 	return reply, nil
 }
 
-func (s *stream) close() {
+func (s *stream[Reply]) close() {
 	s.cancel(nil)
 	for range s.replies {
 	}
 }
 
-// nextSilenceLimit rises after a slow reply. Fast ones lower it, but not during a load, whose slow page may follow.
-func nextSilenceLimit(limit, waited time.Duration, isLoading bool) time.Duration {
+// adaptLimit raises the limit after a slow reply. Fast ones lower it, but not during a load, whose slow page may follow.
+func (s *stream[Reply]) adaptLimit(isLoading bool) {
 	if !isLoading {
-		limit = limit * 3 / 4
+		s.limit = s.limit * 3 / 4
 	}
-	return min(max(silenceMin, 2*waited, limit), silenceMax)
+	s.limit = min(max(silenceMin, 2*s.waited, s.limit), silenceMax)
+}
+
+// streamFailure describes why a stream has ended. It returns nil for an error of the client that a retry does not mend.
+func streamFailure(address string, ended error, wasServed bool) (failed *failure, isOfReplica bool) {
+	switch {
+	case wasServed && errors.Is(ended, ErrDenied): // The source of the token, or a file that is being renewed, may work again soon.
+		return &failure{code: codes.Unauthenticated, text: ended.Error()}, false
+	case ended == errSilent:
+		return &failure{code: codes.DeadlineExceeded, text: address + " has fallen silent"}, true
+	case ended == io.EOF:
+		return &failure{code: codes.Aborted, text: address + " has ended the stream"}, true
+	}
+	return failureOf(ended), true
 }
