@@ -43,7 +43,7 @@ func (t terms) String() string {
 
 func (t terms) check() error {
 	for _, each := range t {
-		if len(each.dimension) < 1 || len(each.dimension) > 63 || strings.ContainsFunc(each.dimension, isForbiddenInName) {
+		if !isName(each.dimension) {
 			return invalid("a dimension is named %q; use 1 to 63 ASCII letters, digits or ._/-", each.dimension)
 		}
 		if each.amount < 0 {
@@ -53,8 +53,9 @@ func (t terms) check() error {
 	return nil
 }
 
-func (t terms) withoutZeros() terms {
-	return slices.DeleteFunc(t, func(each term) bool { return each.amount == 0 })
+// isName reports whether the text can be a dimension, or the name or value of a pool's label.
+func isName(text string) bool {
+	return 1 <= len(text) && len(text) <= 63 && !strings.ContainsFunc(text, isForbiddenInName)
 }
 
 func isForbiddenInName(c rune) bool {
@@ -74,4 +75,8 @@ func parseAmounts(text string) Amounts {
 func parseAmount(text string) int64 {
 	amount, _ := strconv.ParseInt(text, 10, 64)
 	return amount
+}
+
+func (t terms) withoutZeros() terms {
+	return slices.DeleteFunc(t, func(each term) bool { return each.amount == 0 })
 }

@@ -2,6 +2,7 @@ package ordinal
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 )
@@ -14,12 +15,17 @@ type Pool struct {
 	allocations int64
 }
 
+// Labels describe a pool, for [Task.Selector]. A name and a value each have 1 to 63 ASCII letters, digits or "._/-".
+// A pool has at most 32.
+type Labels map[string]string
+
 // A poolShape is the part of a pool that rarely changes. Its slices, like Pool.used, have an element for each dimension.
 type poolShape struct {
 	key        string
 	dimensions []string
 	capacity   []int64
 	reserved   []int64 // It is empty without a reservation.
+	labels     Labels
 	isClosed   bool
 	isName     bool
 	// Where changePools has last found the pool. It is a pointer, because other goroutines copy the shape meanwhile.
@@ -65,6 +71,12 @@ func (p Pool) Free(dimension string) int64 {
 	return 0
 }
 
+// Label returns the value of one of its labels, or "" if it lacks that label.
+func (p Pool) Label(name string) string { return p.fixed().labels[name] }
+
+// Labels returns a copy of its labels, which is nil if it has none.
+func (p Pool) Labels() Labels { return maps.Clone(p.fixed().labels) }
+
 // Allocations returns the number of its allocations.
 func (p Pool) Allocations() int { return int(p.allocations) }
 
@@ -102,7 +114,7 @@ func (p Pool) Fits(amounts Amounts) bool {
 	return !p.IsClosed()
 }
 
-// String describes the pool without its key, as in "cpu=6/4 allocations=2 reserved:cpu:4 closed".
+// String describes the pool without its key, as in "cpu=6/4 allocations=2 reserved:cpu:4 label:zone:a closed".
 func (p Pool) String() string {
 	var words []string
 	shape := p.fixed()
@@ -114,6 +126,9 @@ func (p Pool) String() string {
 		if reserved > 0 {
 			words = append(words, fmt.Sprintf("reserved:%s:%d", shape.dimensions[index], reserved))
 		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(shape.labels)) {
+		words = append(words, "label:"+name+":"+shape.labels[name])
 	}
 	if shape.isName {
 		words = append(words, "exclusive")
@@ -129,7 +144,7 @@ func (p Pool) equal(other Pool) bool {
 }
 
 func (s *poolShape) equal(other *poolShape) bool {
-	return s == other || s.key == other.key && s.isClosed == other.isClosed && s.isName == other.isName &&
+	return s == other || s.key == other.key && s.isClosed == other.isClosed && s.isName == other.isName && maps.Equal(s.labels, other.labels) &&
 		slices.Equal(s.dimensions, other.dimensions) && slices.Equal(s.capacity, other.capacity) && slices.Equal(s.reserved, other.reserved)
 }
 
@@ -155,18 +170,23 @@ func parsePool(key, text string) Pool {
 
 func (s *poolShape) parseRemark(word string) {
 	remark, rest, _ := strings.Cut(word, ":")
-	dimension, amount, _ := strings.Cut(rest, ":")
-	switch index := slices.Index(s.dimensions, dimension); {
+	name, value, _ := strings.Cut(rest, ":")
+	switch index := slices.Index(s.dimensions, name); {
 	case remark == "closed":
 		s.isClosed = true
 	case remark == "exclusive":
 		s.isName = true
+	case remark == "label":
+		if s.labels == nil {
+			s.labels = Labels{}
+		}
+		s.labels[name] = value
 	case remark == "capacity" && index >= 0:
-		s.capacity[index] = parseAmount(amount)
+		s.capacity[index] = parseAmount(value)
 	case remark == "reserved" && index >= 0:
 		if s.reserved == nil {
 			s.reserved = make([]int64, len(s.dimensions))
 		}
-		s.reserved[index] = parseAmount(amount)
+		s.reserved[index] = parseAmount(value)
 	}
 }

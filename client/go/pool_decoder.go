@@ -64,6 +64,7 @@ func (d *poolDecoder) define(definition *pb.PoolDefinition) {
 			dimensions: definition.GetDimensions(),
 			capacity:   signed(definition.GetCapacities()),
 			reserved:   signed(definition.GetReserved()),
+			labels:     decodeLabels(definition.GetLabels()),
 			isClosed:   definition.GetClosed(),
 			isName:     definition.GetExclusive(),
 			lastIndex:  new(int),

@@ -83,18 +83,23 @@ func decodeContent(from content, modifiedAt uint64) Row {
 func decodeRow(row *pb.Row) Row { return decodeContent(row, row.GetModifiedAt()) }
 
 func decodeRecord(from *pb.Record) *Record {
-	record := &Record{Order: OrderID(from.GetOrder())}
+	record := &Record{Order: OrderID(from.GetOrder()), Labels: decodeLabels(from.GetLabels())}
 	record.Changes = mapped(from.GetEffects(), func(effect *pb.Effect) Row {
 		if effect.GetDeleted() != nil {
 			return Row{Key: string(effect.GetKey())}
 		}
 		return decodeContent(effect, from.GetOrder())
 	})
-	if len(from.GetLabels()) > 0 {
-		record.Labels = map[string]string{}
-	}
-	for _, label := range from.GetLabels() {
-		record.Labels[label.GetName()] = label.GetValue()
-	}
 	return record
+}
+
+func decodeLabels(from []*pb.Label) map[string]string {
+	if len(from) == 0 {
+		return nil
+	}
+	labels := make(map[string]string, len(from))
+	for _, label := range from {
+		labels[label.GetName()] = label.GetValue()
+	}
+	return labels
 }

@@ -70,7 +70,9 @@ func (v *viewReads) protect(txn *pb.Transaction, own int) error {
 	if txn.AtLeast != nil { // A written key concerns only its own group.
 		groups = txn.GetGroups()
 		for write := range writesOf(groups) {
-			if write.GetAdd() == nil && write.GetClaim() == nil && write.GetSetCapacity() == nil && write.GetDeleteHolders() == nil {
+			switch write.GetKind().(type) {
+			case *pb.Operation_Add, *pb.Operation_Claim, *pb.Operation_SetCapacity, *pb.Operation_LabelPool, *pb.Operation_DeleteHolders:
+			default:
 				named[string(write.GetKey())] = true
 			}
 		}

@@ -1,6 +1,9 @@
 package ordinal
 
 import (
+	"maps"
+	"slices"
+
 	"google.golang.org/protobuf/proto"
 
 	pb "example.com/ordinal/internal/storepb"
@@ -24,9 +27,38 @@ func (w *Writes) ReallocateIn(key string, pools Range, demands []Demand) {
 	w.write(key).Kind = &pb.Operation_Reallocate{Reallocate: &pb.Reallocate{Demands: w.demands(demands), Replaced: replaced}}
 }
 
-// CreatePool creates an open resource pool. It is refused if the key exists.
-func (w *Writes) CreatePool(key string, capacity Amounts) {
+// CreatePool creates an open resource pool, optionally with labels. It is refused if the key exists.
+func (w *Writes) CreatePool(key string, capacity Amounts, labels ...Labels) {
 	w.write(key).Kind = &pb.Operation_CreatePool{CreatePool: &pb.CreatePool{Capacity: w.amounts(capacity)}}
+	for _, some := range labels {
+		if len(some) > 0 {
+			w.LabelPool(key, some)
+		}
+	}
+}
+
+// LabelPool sets labels of a pool, and keeps its others. It never conflicts.
+func (w *Writes) LabelPool(key string, labels Labels) {
+	w.changeLabels(key, mapped(slices.Sorted(maps.Keys(labels)), func(name string) *pb.Label {
+		return &pb.Label{Name: &name, Value: proto.String(labels[name])}
+	}))
+}
+
+// UnlabelPool removes labels of a pool. A missing label is no error. It never conflicts.
+func (w *Writes) UnlabelPool(key string, names ...string) {
+	w.changeLabels(key, mapped(slices.Compact(slices.Sorted(slices.Values(names))), func(name string) *pb.Label { return &pb.Label{Name: &name} }))
+}
+
+func (w *Writes) changeLabels(key string, labels []*pb.Label) {
+	if len(labels) == 0 {
+		w.fail(invalid("no label of %q would change; give at least one", key))
+	}
+	for _, label := range labels {
+		if !isName(label.GetName()) || label.Value != nil && !isName(label.GetValue()) {
+			w.fail(invalid("the label %q has the value %q; use 1 to 63 ASCII letters, digits or ._/- for each", label.GetName(), label.GetValue()))
+		}
+	}
+	w.write(key).Kind = &pb.Operation_LabelPool{LabelPool: &pb.LabelPool{Labels: labels}}
 }
 
 // ResizePool replaces the capacity of a pool in all dimensions. It is refused below the pool's use.
