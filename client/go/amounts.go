@@ -76,7 +76,3 @@ func parseAmount(text string) int64 {
 	amount, _ := strconv.ParseInt(text, 10, 64)
 	return amount
 }
-
-func (t terms) withoutZeros() terms {
-	return slices.DeleteFunc(t, func(each term) bool { return each.amount == 0 })
-}

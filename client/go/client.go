@@ -15,6 +15,7 @@ type Client struct {
 	sessions *sessions
 	hot      hotKeys
 	inFlight chan struct{} // It has an element for each asynchronous commit.
+	placers  sync.Map      // Its keys are the open placers.
 	closing  sync.Once
 }
 
@@ -41,12 +42,25 @@ func New(options ...Option) (*Client, error) {
 // Those of gRPC end a moment later. Leases that were not revoked expire. The error is always nil.
 func (c *Client) Close() error {
 	c.closing.Do(func() {
+		c.closePlacers()
 		c.life.end()
 		c.sessions.close()
 		c.replicas.close()
 		c.life.wait()
 	})
 	return nil
+}
+
+// closePlacers lets them withdraw their calls, all at the same time.
+func (c *Client) closePlacers() {
+	var stopping []*Placer
+	for placer := range c.placers.Range {
+		stopping = append(stopping, placer.(*Placer))
+		placer.(*Placer).stop()
+	}
+	for _, placer := range stopping {
+		placer.Close()
+	}
 }
 
 // Get reads one key, and sees every commit that was acknowledged before the call.

@@ -108,6 +108,10 @@ func TestWrongArgumentsAreRefusedBeforeAnythingIsSent(t *testing.T) {
 		func(tx *ordinal.Txn) { tx.Put("k", nil, ordinal.WithTTL(time.Second), ordinal.WithLease(1)) },
 		func(tx *ordinal.Txn) { tx.CreatePool("k", ordinal.Amounts{"cpu=1 gpu": 1}) },
 		func(tx *ordinal.Txn) { tx.SetCapacity("k", "cpu", -1) },
+		func(tx *ordinal.Txn) { tx.CreatePool("k", nil, ordinal.Labels{"zone": "a b"}) },
+		func(tx *ordinal.Txn) { tx.LabelPool("k", ordinal.Labels{"zone": ""}) },
+		func(tx *ordinal.Txn) { tx.UnlabelPool("k", "\xff") },
+		func(tx *ordinal.Txn) { tx.UnlabelPool("k") },
 		func(tx *ordinal.Txn) { tx.Allocate("k", nil, []ordinal.Demand{{}}) },
 		func(tx *ordinal.Txn) { tx.Delete("k"); tx.AtLeast(1) },
 		func(tx *ordinal.Txn) { tx.Delete("k"); tx.Label("name", "\xff") },
@@ -127,10 +131,10 @@ func TestCloseEndsEverythingAndLeavesNoGoroutine(t *testing.T) {
 	ctx, other := connect(t)
 	createPools(t, other, 1, "node/1")
 	before := runtime.NumGoroutine()
-	client := must(ordinal.New(ordinal.WithTimeout(patience)))
+	client := must(ordinal.New(ordinal.WithTimeout(patience), ordinal.WithOutcomeGrace(patience)))
 	mirror, watch, placer := must(client.Mirror(ctx, "")), must(client.WatchPools(ctx, "")), must(client.Placer(ctx, "node/"))
 	lease, subscription := must(client.GrantLease(ctx, patience)), must(client.Subscribe(ctx, "nothing/"))
-	must(placer.Place(ctx, task("task/1", 1)))
+	must(placer.Place(ctx, taskWhere("node/1", "task/1", 1)))
 	ended := make(chan error)
 	go func() { ended <- errorOf(placer.Place(ctx, task("task/2", 1), ordinal.WaitUpTo(patience))) }()
 	go func() {

@@ -40,15 +40,13 @@ type Allocation struct {
 	Kind DemandKind
 }
 
-func (d Demand) count() int { return max(1, d.Count) }
-
 // encode leaves out the options that have their default.
 func (d Demand) encode() (*pb.Demand, error) {
 	amounts := d.Amounts.terms()
 	if err := amounts.check(); err != nil {
 		return nil, err
 	}
-	if d.Count < 0 || d.count() > len(d.Pools) {
+	if d.Count < 0 || max(1, d.Count) > len(d.Pools) {
 		return nil, invalid("the demand for %q has the count %d, and %d pools; name enough candidates", amounts, d.Count, len(d.Pools))
 	}
 	demand := &pb.Demand{Amounts: proto.String(amounts.String()), Pools: toBytes(d.Pools)}

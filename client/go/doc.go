@@ -12,8 +12,9 @@
 // # Scheduling
 //
 // A [Pool] has capacity in several dimensions, such as a machine's CPUs and memory. A row allocates from pools with
-// [Writes.Allocate], and the store never overbooks them. A [Placer] chooses the machines of tasks, retries if a
-// competitor was faster, and waits for capacity. For your own policy, plan on a [PoolWatch].
+// [Writes.Allocate], and the store never overbooks them. With a [Placer], the store chooses the machine of each
+// [Task] by its size, [Labels] and [Strategy], and lets it wait for capacity in a fair order. For a scheduler of your
+// own, plan on a [PoolWatch].
 //
 // # Following changes
 //

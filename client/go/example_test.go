@@ -192,6 +192,37 @@ func ExampleClient_WatchPools() {
 	// gpu/small has 16 free
 }
 
+func ExamplePlacer_Place() {
+	ctx, client := open()
+	defer client.Close()
+
+	var tx ordinal.Txn
+	tx.CreatePool("host/h1", ordinal.Amounts{"cpu": 8}, ordinal.Labels{"zone": "a"})
+	tx.CreatePool("host/h2", ordinal.Amounts{"cpu": 8}, ordinal.Labels{"zone": "b"})
+	tx.CreatePool("card/h2/0", ordinal.Amounts{"shares": 1000})
+	if _, err := client.Commit(ctx, &tx); err != nil {
+		log.Fatal(err)
+	}
+	placer, err := client.Placer(ctx, "host/")
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer placer.Close()
+	placement, err := placer.Place(ctx, ordinal.Task{
+		Key:      "service/web",
+		Size:     ordinal.Amounts{"cpu": 2},
+		Selector: "zone=a|b",
+		Strategy: ordinal.Pack,
+		OnMachine: []ordinal.MachineDemand{
+			ordinal.Devices("card/{name}/", ordinal.Amounts{"shares": 500}, 1),
+			ordinal.Names(1, "port/{name}/80"),
+		},
+		Under: "run/{name}/",
+	}, ordinal.WaitUpTo(time.Minute), ordinal.WithPriority(10))
+	fmt.Println(placement.Row, placement.Pools["service/web"], err)
+	// Output: run/h2/service/web [host/h2 card/h2/0 port/h2/80 service/web] <nil>
+}
+
 func ExamplePlacer_PlaceGang() {
 	ctx, client := open()
 	defer client.Close()

@@ -52,8 +52,8 @@ func Through(order OrderID) FollowOption {
 	return FollowOption{"Through", func(s *scope) { s.through = &order }}
 }
 
-// WithDelay lets the store collect changes for a watch or a placer for this long, at most a second. The default is
-// 100 ms. The store sends them sooner after this client commits.
+// WithDelay lets the store collect changes for a watch for this long, at most a second. The default is 100 ms.
+// The store sends them sooner after this client commits. In a placer, it applies to [Task.Where] and [Task.Rank].
 func WithDelay(delay time.Duration) FollowOption {
 	return FollowOption{"WithDelay", func(s *scope) { s.poolDelay = &delay }}
 }

@@ -47,7 +47,7 @@ func connect(t *testing.T) (context.Context, *ordinal.Client) {
 	if addresses == "" {
 		t.Skip("needs ORDINAL_TEST_ADDRESSES")
 	}
-	client := must(ordinal.New(ordinal.WithTimeout(patience)))
+	client := must(ordinal.New(ordinal.WithTimeout(patience), ordinal.WithOutcomeGrace(patience)))
 	t.Cleanup(func() {
 		clean(client)
 		client.Close()

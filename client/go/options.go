@@ -29,6 +29,7 @@ type config struct {
 	name         string
 	timeout      time.Duration
 	firstAttempt time.Duration
+	outcomeGrace time.Duration // It is how long a withdrawn placement waits for its answer.
 	allowStale   bool
 	log          *slog.Logger
 }
@@ -74,7 +75,7 @@ func WithLogger(log *slog.Logger) Option { return func(c *config) { c.log = log 
 
 // configure applies the options, and completes them from the environment or the profile.
 func configure(options []Option) (config, error) {
-	c := config{name: "go", timeout: usualTimeout, firstAttempt: 3 * time.Second}
+	c := config{name: "go", timeout: usualTimeout, firstAttempt: 3 * time.Second, outcomeGrace: time.Second}
 	for _, apply := range options {
 		apply(&c)
 	}

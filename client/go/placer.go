@@ -2,45 +2,50 @@ package ordinal
 
 import (
 	"context"
-	"math/rand/v2"
+	"slices"
 	"sync"
 	"time"
 )
 
-const pendingPlacementsMax = 65_536
-
-// A Placer places tasks on machines, which are the pools that it watches. It tries again if another scheduler was
-// faster. It is safe for concurrent use, and concurrent calls share transactions.
+// A Placer asks the store's leader to place tasks on machines, which are the pools under its prefixes. Each call takes
+// effect once, and keeps its turn if the leader fails. It is safe for concurrent use, and concurrent calls share messages.
 //
-// It needs the rights subscribe and allocate on the machines, and read and write on the rows of tasks and reservations.
+// It needs the right allocate on the machines and on all other pools and names that a task demands, and write on the
+// rows of tasks and reservations. [Task.Where] and [Task.Rank] also need subscribe on the machines.
 type Placer struct {
-	woken  chan struct{}
-	cancel context.CancelFunc
-	done   chan struct{}
+	client  *Client
+	adviser *adviser
+	cancel  context.CancelFunc
+	woken   chan struct{} // It has an element when there may be something to send.
+	done    chan struct{}
 
 	mu       sync.Mutex
-	arrivals []*ticket
-	pending  int
-	end      error
+	ledger   ledger
+	isClosed bool
 }
 
-// Placer starts a placer for the pools whose keys have a prefix. It accepts the options of [Client.WatchPools].
-// The context covers only the first load. Close the placer before its client, so that it can end its reservations.
+// Placer returns a placer for the pools whose keys have a prefix. It accepts the options of [Client.WatchPools].
+// The context covers only the first contact with the leader.
 func (c *Client) Placer(ctx context.Context, prefix string, options ...FollowOption) (*Placer, error) {
-	watch, err := c.WatchPools(ctx, prefix, options...)
+	machines, err := poolScope(prefix, options)
 	if err != nil {
 		return nil, err
 	}
 	running, cancel := context.WithCancel(c.life.ctx)
-	placer := &Placer{woken: make(chan struct{}, 1), cancel: cancel, done: make(chan struct{})}
-	rounds := &rounds{placer: placer, client: c, watch: watch, chooser: chooser{newMachines(), rand.IntN}}
+	placer := &Placer{client: c, cancel: cancel, woken: make(chan struct{}, 1), done: make(chan struct{}), ledger: newLedger()}
+	placer.adviser = newAdviser(placer, machines)
+	link := newLink(placer, machines.prefixes)
 	err = c.life.spawn(func() {
-		defer close(placer.done)
-		defer cancel()
-		defer watch.Close()
-		rounds.run(running)
+		c.placers.Store(placer, nil)
+		link.run(running)
+		placer.end()
 	})
 	if err != nil {
+		cancel()
+		return nil, err
+	}
+	if err := link.awaitContact(ctx); err != nil {
+		placer.Close()
 		return nil, err
 	}
 	return placer, nil
@@ -49,97 +54,140 @@ func (c *Client) Placer(ctx context.Context, prefix string, options ...FollowOpt
 // Place creates the task's row on a machine that has its size free. To place many tasks, call it from many goroutines.
 //
 // The error matches [ErrNoCapacity], [ErrNeverFits] or [ErrExists] if the task was not placed for that reason, and
-// [ErrRefused] if one of its Writes has failed. An outage that lasts for the client's timeout ends even a waiting call.
+// [ErrRefused] if one of its Writes has failed. An outage ends a call once its wait and the client's timeout are both over.
 //
-// After [ErrOutcomeUnknown], repeat the call: a task is placed only if its row does not exist. If the first call has
+// After [ErrOutcomeUnknown], repeat the call: a task is placed only if its key does not exist. If the first call has
 // placed it, you get [ErrExists], and [Row.Allocations] has its machine. [Client.QueryOutcome] does not apply.
 //
-// The end of ctx withdraws the call and its reservation. If the task is being placed at that moment, Place waits up to
-// a second for the outcome.
+// The end of ctx withdraws the call, and undoes a placement that was on its way. If that placement has further writes,
+// it stays, and Place returns it. After a second without the leader's answer, the error also matches
+// [ErrOutcomeUnknown], and the withdrawal continues in the background.
 func (p *Placer) Place(ctx context.Context, task Task, options ...PlaceOption) (Placement, error) {
 	return p.PlaceGang(ctx, []Task{task}, options...)
 }
 
-// PlaceGang is like [Placer.Place], but places all tasks in one transaction, or none.
-//
-// It chooses their machines in the order of the list, by their ranks or else as tightly as it can. It does not try
-// every combination, so list the largest task first.
+// PlaceGang is like [Placer.Place], but places up to 1024 tasks in one transaction, or none.
+// [Together] and [Apart] relate their machines to each other.
 func (p *Placer) PlaceGang(ctx context.Context, tasks []Task, options ...PlaceOption) (Placement, error) {
+	if err := p.admit(ctx, tasks); err != nil {
+		return Placement{}, err
+	}
+	if slices.ContainsFunc(tasks, func(task Task) bool { return task.hasFunction() }) {
+		return p.adviser.place(ctx, slices.Clone(tasks), options) // The copy keeps other calls' tasks off the heap.
+	}
 	call, err := newPlaceCall(tasks, options, time.Now())
+	if err == nil {
+		err = p.submit(call)
+	}
 	if err != nil {
 		return Placement{}, err
 	}
-	if err := ctx.Err(); err != nil {
-		return Placement{}, err
+	select {
+	case <-call.done:
+		return call.result(tasks)
+	case <-ctx.Done():
+		return p.withdraw(call, tasks, ctx.Err())
 	}
-	ticket := &ticket{call: call, done: make(chan struct{})}
-	if err := p.submit(ticket); err != nil {
-		return Placement{}, err
-	}
-	return ticket.await(ctx, p.wake)
 }
 
-// Pending returns the number of calls that are not over. With 65,536, further calls fail.
+// Pending returns the number of calls that the leader has not answered. With 65,536, further calls fail.
 func (p *Placer) Pending() int {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.pending
+	return len(p.ledger.calls)
 }
 
-// Close ends all pending calls with [ErrClosed], and their reservations. Placed tasks stay. The error is always nil.
+// Close withdraws all pending calls, which end with [ErrClosed]. Those that the leader does not answer within a second
+// end with [ErrOutcomeUnknown]. Placed tasks stay. The error is always nil.
 func (p *Placer) Close() error {
-	p.stop(ErrClosed)
+	p.stop()
+	<-p.done
+	return nil
+}
+
+// admit waits for the withdrawn calls of the same tasks. Otherwise a task could exist for this call, and then be undone.
+func (p *Placer) admit(ctx context.Context, tasks []Task) error {
+	var timeout <-chan time.Time
+	for ctx.Err() == nil {
+		p.mu.Lock()
+		if p.isClosed {
+			p.mu.Unlock()
+			return ErrClosed
+		}
+		if !p.ledger.isLeaving(tasks) {
+			p.mu.Unlock()
+			return nil
+		}
+		left := p.ledger.left.next()
+		p.mu.Unlock()
+		if timeout == nil {
+			timeout = time.After(p.client.replicas.timeout)
+		}
+		select {
+		case <-left:
+		case <-ctx.Done():
+		case <-timeout:
+			return p.client.replicas.unavailable(nil, nil)
+		}
+	}
+	return ctx.Err()
+}
+
+func (p *Placer) submit(call *placeCall) (err error) {
+	p.update(func(l *ledger) {
+		if err = ErrClosed; !p.isClosed {
+			err = l.submit(call)
+		}
+	})
+	return err
+}
+
+// withdraw waits briefly for the result of a call that its caller no longer wants.
+func (p *Placer) withdraw(call *placeCall, tasks []Task, cause error) (Placement, error) {
+	p.update(func(l *ledger) { l.withdraw(call, cause) })
 	select {
-	case <-p.done:
-	case <-time.After(outcomeGrace):
+	case <-call.done:
+		return call.result(tasks)
+	case <-time.After(p.client.replicas.outcomeGrace):
+		return Placement{}, call.inDoubt(cause)
+	}
+}
+
+// update changes the ledger, and lets the stream act on it.
+func (p *Placer) update(change func(*ledger)) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	change(&p.ledger)
+	if p.isClosed && len(p.ledger.calls) == 0 {
 		p.cancel()
-		<-p.done
 	}
-	return nil
+	if len(p.ledger.due)+len(p.ledger.withdrawals) > 0 {
+		select {
+		case p.woken <- struct{}{}:
+		default:
+		}
+	}
 }
 
-func (p *Placer) submit(ticket *ticket) error {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if p.end != nil {
-		return p.end
-	}
-	if p.pending >= pendingPlacementsMax {
-		return &Error{Reason: "OVERLOADED", Message: "65,536 placements are pending; wait for some, or cancel them"}
-	}
-	p.pending++
-	p.arrivals = append(p.arrivals, ticket)
-	p.wake()
-	return nil
+// stop begins to close the placer.
+func (p *Placer) stop() {
+	p.update(func(l *ledger) {
+		if !p.isClosed && len(l.calls) > 0 {
+			time.AfterFunc(p.client.replicas.outcomeGrace, p.cancel)
+		}
+		p.isClosed = true
+		for _, call := range l.calls {
+			l.withdraw(call, ErrClosed)
+		}
+	})
 }
 
-// takeArrivals also returns why the placer has stopped, if it has. No call arrives after that.
-func (p *Placer) takeArrivals() (arrivals []*ticket, end error) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	arrivals, p.arrivals = p.arrivals, nil
-	return arrivals, p.end
-}
-
-func (p *Placer) deliver(ticket *ticket) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.pending--
-	close(ticket.done)
-}
-
-func (p *Placer) stop(cause error) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if p.end == nil {
-		p.end = cause
-	}
-	p.wake()
-}
-
-func (p *Placer) wake() {
-	select {
-	case p.woken <- struct{}{}:
-	default:
-	}
+// end follows the last stream.
+func (p *Placer) end() {
+	p.update(func(l *ledger) {
+		p.isClosed = true
+		l.abandon(ErrClosed, everyCall)
+	})
+	p.client.placers.Delete(p)
+	close(p.done)
 }

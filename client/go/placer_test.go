@@ -4,17 +4,26 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
 
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/credentials/insecure"
+
 	"example.com/ordinal"
+	pb "example.com/ordinal/internal/storepb"
 )
 
 func task(key string, cpus int64) ordinal.Task { return ordinal.Task{Key: key, Size: cpu(cpus)} }
 
 func taskOn(machine, key string, cpus int64) ordinal.Task {
+	return ordinal.Task{Key: key, Size: cpu(cpus), Machines: []string{machine}}
+}
+
+func taskWhere(machine, key string, cpus int64) ordinal.Task {
 	return ordinal.Task{Key: key, Size: cpu(cpus), Where: func(each string) bool { return each == machine }}
 }
 
@@ -40,56 +49,41 @@ func inBackground(place func() (ordinal.Placement, error)) <-chan error {
 	return ended
 }
 
+// waiting returns when the leader has queued the call of a task.
+func waiting(t *testing.T, ctx context.Context, placer *ordinal.Placer, task ordinal.Task, options ...ordinal.PlaceOption) <-chan error {
+	ended := inBackground(func() (ordinal.Placement, error) {
+		return placer.Place(ctx, task, append(options, ordinal.WaitUpTo(patience))...)
+	})
+	eventually(func() bool { return len(ended) > 0 || isWaiting(t, task.Key) })
+	return ended
+}
+
+func isWaiting(t *testing.T, key string) bool {
+	return slices.ContainsFunc(strings.Split(addresses, ","), func(address string) bool {
+		conn := must(grpc.NewClient(address, grpc.WithTransportCredentials(insecure.NewCredentials())))
+		defer conn.Close()
+		listed, _ := pb.NewPlacerClient(conn).ListWaiting(t.Context(), &pb.ListWaitingRequest{Prefix: []byte(key)})
+		return listed.GetTotal() > 0 // Only the leader answers.
+	})
+}
+
 func TestAPlacerSaysWhyItHasNotPlaced(t *testing.T) {
 	ctx, client, placer := placerOn(t, "node/1")
 	must(placer.Place(ctx, task("task/1", 3)))
 	guarded := task("task/2", 1)
 	guarded.Writes = new(ordinal.Writes)
 	guarded.Writes.RequireExists("queue/2")
-	is(t, errorOf(placer.Place(ctx, guarded)), ordinal.ErrRefused)
+	says(t, errorOf(placer.Place(ctx, guarded)), ordinal.ErrRefused, "queue/2")
 	is(t, errorOf(placer.Place(ctx, task("task/1", 1))), ordinal.ErrExists)
 	is(t, errorOf(placer.Place(ctx, task("task/1", 3))), ordinal.ErrExists)
-	is(t, errorOf(placer.Place(ctx, task("task/2", 2))), ordinal.ErrNoCapacity)
+	says(t, errorOf(placer.Place(ctx, task("task/2", 2))), ordinal.ErrNoCapacity, "no machine has cpu=2 free for task/2")
 	is(t, errorOf(placer.Place(ctx, task("task/2", 2), ordinal.WaitUpTo(time.Millisecond))), ordinal.ErrNoCapacity)
 	is(t, errorOf(placer.Place(ctx, task("task/2", 5), ordinal.WaitUpTo(patience))), ordinal.ErrNeverFits)
 	is(t, errorOf(placer.PlaceGang(ctx, []ordinal.Task{task("task/2", 1), task("task/3", 1)})), ordinal.ErrNoCapacity)
-	is(t, errorOf(placer.Place(ctx, task("task/2", 1), ordinal.ReserveUnder("reservation/"))), ordinal.ErrInvalid)
+	is(t, errorOf(placer.Place(ctx, ordinal.Task{Key: "task/2", Selector: "zone=="})), ordinal.ErrInvalid)
+	is(t, errorOf(placer.PlaceGang(ctx, []ordinal.Task{task("task/2", 0), task("task/2", 0)})), ordinal.ErrInvalid)
+	is(t, errorOf(must(client.Placer(ctx, "host/")).Place(ctx, task("task/2", 1))), ordinal.ErrNeverFits)
 	equal(t, keysOf(client.Scan(ctx, ordinal.Prefix("task/"))), "task/1")
-}
-
-func TestAnErrorNamesTheBottleneck(t *testing.T) {
-	ctx, client, placer := placerOn(t, "node/1", "node/2")
-	createPools(t, client, 6, "quota")
-	must(commit(t, client, func(tx *ordinal.Txn) { tx.ClosePool("node/1") }))
-	charge := ordinal.Demand{Amounts: cpu(4), Pools: []string{"quota"}}
-	rack := ordinal.Demand{Kind: ordinal.Exclusive, Pools: []string{"rack"}}
-	pair := func(each ordinal.Task) []ordinal.Task {
-		first, second := each, each
-		first.Key, second.Key = "task/1", "task/2"
-		return []ordinal.Task{first, second}
-	}
-	names := func(machine string) []ordinal.Demand {
-		return []ordinal.Demand{{Kind: ordinal.Exclusive, Pools: []string{"port/" + machine}}, rack}
-	}
-	noNames := func(string) []ordinal.Demand { return []ordinal.Demand{{Kind: ordinal.Exclusive}} }
-	for text, tasks := range map[string][]ordinal.Task{
-		"the demands on quota exceed its capacity of 6 cpu":  pair(ordinal.Task{Size: cpu(1), Also: []ordinal.Demand{charge}}),
-		"2 different names are needed":                       pair(ordinal.Task{Size: cpu(1), Also: []ordinal.Demand{rack}}),
-		"the demands list only 1, such as rack":              pair(ordinal.Task{Size: cpu(1), OnMachine: names}),
-		"the demands list none":                              pair(ordinal.Task{Size: cpu(1), OnMachine: noNames}),
-		"3 tasks need at least cpu=3 each":                   {task("task/1", 4), task("task/2", 3), task("task/3", 3)},
-		"the eligible machines (1 of 2) have capacity for 0": {taskOn("node/2", "task/1", 5)},
-		"task/1 needs a place, but":                          {taskOn("node/3", "task/1", 0)},
-		"no machine has any cpus":                            {{Key: "task/1", Size: ordinal.Amounts{"cpus": 1}}},
-	} {
-		err := errorOf(placer.PlaceGang(ctx, tasks, ordinal.WaitUpTo(patience)))
-		says(t, err, ordinal.ErrNeverFits, text)
-	}
-	err := errorOf(placer.Place(ctx, taskOn("node/1", "task/1", 1)))
-	says(t, err, ordinal.ErrNoCapacity, "(machines: 2, closed: 1, reserved: 0)")
-	says(t, errorOf(placer.Place(ctx, taskOn("node/1", "task/1", 0))), ordinal.ErrNoCapacity, "no machine has a place free")
-	elsewhere := must(client.Placer(ctx, "host/"))
-	says(t, errorOf(elsewhere.Place(ctx, task("task/1", 1))), ordinal.ErrNeverFits, "prefixes have no pool")
 }
 
 func TestWritesCommitWithThePlacement(t *testing.T) {
@@ -103,55 +97,6 @@ func TestWritesCommitWithThePlacement(t *testing.T) {
 	queued.Size = cpu(1)
 	must(placer.Place(ctx, queued))
 	equal(t, must(client.Get(ctx, "queue/1")).Exists(), false)
-}
-
-func TestEachOfManyRefusedCallsGetsItsAnswerFromOneAttempt(t *testing.T) {
-	ctx, _, placer := placerOn(t, "node/1")
-	for _, count := range []int{16, 17, 128} {
-		// The first call holds up the placer until all the others have arrived, so that these share a round.
-		holding := make(chan struct{})
-		holder := task(fmt.Sprint("task/holder-", count), 0)
-		holder.Where = func(string) bool {
-			close(holding)
-			eventually(func() bool { return placer.Pending() > count })
-			return true
-		}
-		held := inBackground(func() (ordinal.Placement, error) { return placer.Place(ctx, holder) })
-		<-holding
-		var attempts atomic.Int32
-		inParallel(count, func(index int) {
-			doomed, job := task(fmt.Sprint("task/", index), 0), fmt.Sprintf("job/%d.", index)
-			doomed.ValueOn = func(string) []byte { attempts.Add(1); return nil }
-			doomed.Writes = new(ordinal.Writes)
-			doomed.Writes.RequireExists(job)
-			says(t, errorOf(placer.Place(ctx, doomed)), ordinal.ErrRefused, job)
-		})
-		is(t, <-held, nil)
-		equal(t, int(attempts.Load()), count)
-	}
-}
-
-func TestAGangIsPackedTightlyIfItsRanksFindNoPlace(t *testing.T) {
-	ctx, client, placer := placerOn(t, "node/small")
-	createPools(t, client, 6, "node/large")
-	spread := task("task/1", 4)
-	spread.Rank = func(machine ordinal.Pool) float64 { return -float64(machine.Free("cpu")) }
-	equal(t, must(placer.PlaceGang(ctx, []ordinal.Task{spread, task("task/2", 3), task("task/3", 3)})).Machine, "node/small")
-}
-
-func TestAGangCombinesAReservedMachineWithOneThatBecomesFree(t *testing.T) {
-	ctx, client, placer := placerOn(t, "node/1", "node/2", "node/3")
-	must(placer.PlaceGang(ctx, []ordinal.Task{taskOn("node/1", "task/a", 2), taskOn("node/2", "task/b", 2), taskOn("node/3", "task/c", 3)}))
-	gang := inBackground(func() (ordinal.Placement, error) {
-		tasks := []ordinal.Task{task("task/1", 4), task("task/2", 4)}
-		return placer.PlaceGang(ctx, tasks, ordinal.WaitUpTo(patience), ordinal.ReserveUnder("reservation/"))
-	})
-	eventually(func() bool { return must(client.Get(ctx, "node/1")).Pool.IsReserved() })
-	must(client.Delete(ctx, "task/a"))
-	must(client.Delete(ctx, "task/c"))
-	is(t, <-gang, nil)
-	equal(t, must(client.Get(ctx, "node/2")).Pool.String(), "cpu=2/4 allocations=1")
-	equal(t, keysOf(client.Scan(ctx, ordinal.Prefix("reservation/"))), "")
 }
 
 func TestAnEndedLeaseInAGuardRefusesAReservation(t *testing.T) {
@@ -174,14 +119,6 @@ func TestAMoveRefusesCandidatesOutsideItsRange(t *testing.T) {
 	is(t, err, ordinal.ErrInvalid)
 }
 
-func TestRankAndWhereChooseTheMachine(t *testing.T) {
-	ctx, _, placer := placerOn(t, "node/1", "node/2", "node/3")
-	pinned, packed := taskOn("node/2", "task/1", 1), task("task/2", 1)
-	packed.Rank = func(machine ordinal.Pool) float64 { return float64(machine.Free("cpu")) }
-	equal(t, must(placer.Place(ctx, pinned)).Machine, "node/2")
-	equal(t, must(placer.Place(ctx, packed)).Machine, "node/2")
-}
-
 func TestNamesAndQuotasLimitAPlacement(t *testing.T) {
 	ctx, client, placer := placerOn(t, "node/1", "node/2")
 	createPools(t, client, 3, "quota")
@@ -189,9 +126,7 @@ func TestNamesAndQuotasLimitAPlacement(t *testing.T) {
 	inParallel(4, func(index int) {
 		web := task(fmt.Sprint("task/", index), 1)
 		web.Also = []ordinal.Demand{{Amounts: cpu(1), Pools: []string{"quota"}}}
-		web.OnMachine = func(machine string) []ordinal.Demand {
-			return []ordinal.Demand{{Kind: ordinal.Exclusive, Pools: []string{"port/" + machine + "/80"}}}
-		}
+		web.OnMachine = []ordinal.MachineDemand{ordinal.Names(1, "port/{machine}/80")}
 		if placement, err := placer.Place(ctx, web); err != nil {
 			is(t, err, ordinal.ErrNoCapacity)
 		} else {
@@ -241,40 +176,50 @@ func TestCancellingAndClosingEndReservations(t *testing.T) {
 		})
 		eventually(func() bool { return must(client.Get(ctx, "node/1")).Pool.IsReserved() })
 		way.end()
-		if err := <-large; !errors.Is(err, ordinal.ErrOutcomeUnknown) { // On a busy machine, Close may interrupt the commit.
-			is(t, err, way.want)
-		}
+		is(t, <-large, way.want)
 		eventually(func() bool { return !must(client.Get(ctx, "node/1")).Pool.IsReserved() })
 	}
 }
 
-func TestACancelledPlacementOnItsWayIsUnknown(t *testing.T) {
-	t.Parallel()
-	replica := start(t, &scripted{failures: []string{hung}, replies: []string{
-		"pools { order: 1 definitions { key: 'node/1' dimensions: 'cpu' capacities: 8 } uses: [0, 0, 0] }",
-	}})
-	placer := must(replica.connect(t).Placer(t.Context(), "node/"))
-	ctx, cancel := context.WithCancel(t.Context())
-	go func() { <-replica.hanging; cancel() }()
-	is(t, errorOf(placer.Place(ctx, task("task/1", 1))), ordinal.ErrOutcomeUnknown)
+func TestAHigherPriorityGetsCapacityFirst(t *testing.T) {
+	ctx, client, placer := placerOn(t, "node/1")
+	must(placer.Place(ctx, task("task/running", 4)))
+	early := waiting(t, ctx, placer, task("task/early", 4))
+	urgent := waiting(t, ctx, placer, task("task/urgent", 4), ordinal.WithPriority(1))
+	must(client.Delete(ctx, "task/running"))
+	is(t, <-urgent, nil)
+	must(client.Delete(ctx, "task/urgent"))
+	is(t, <-early, nil)
 }
 
-func TestAnUnknownPlacementDoesNotOfferTheOutcomeOfItsBatch(t *testing.T) {
-	replica := start(t, &scripted{failures: []string{lost, "SESSION_UNKNOWN"}, replies: []string{
-		"pools { order: 1 definitions { key: 'node/1' dimensions: 'cpu' capacities: 8 } uses: [0, 0, 0] }",
-	}})
-	err := errorOf(must(replica.connect(t).Placer(t.Context(), "node/")).Place(t.Context(), task("task/1", 1)))
-	says(t, err, ordinal.ErrOutcomeUnknown, "repeat the call")
-	equal(t, errors.As(err, new(*ordinal.OutcomeUnknownError)), false)
+func TestCallsThatAreCancelledOnTheirWayLeaveNoRow(t *testing.T) {
+	ctx, client, placer := placerOn(t, "node/1")
+	inParallel(64, func(index int) {
+		cancelled, cancel := context.WithTimeout(ctx, time.Duration(index)*100*time.Microsecond)
+		defer cancel()
+		key := fmt.Sprint("task/", index)
+		_, err := placer.Place(cancelled, task(key, 0))
+		if equal(t, must(client.Get(ctx, key)).Exists(), err == nil); err != nil {
+			equal(t, err, context.DeadlineExceeded)
+		}
+	})
 }
 
-func TestCompetingPlacersFillTheMachinesExactly(t *testing.T) {
+func TestCompetingPlacersFillTheMachinesExactlyAndWaitingCallsKeepTheirTurnsInAFailover(t *testing.T) {
 	ctx, client := connect(t)
 	var machines []string
 	for index := range 50 {
 		machines = append(machines, fmt.Sprint("node/", index))
 	}
 	createPools(t, client, 4, machines...)
+	createPools(t, client, 1, "host/1")
+	patient := must(client.Placer(ctx, "host/"))
+	must(patient.Place(ctx, task("job/0", 1)))
+	var queue []<-chan error
+	for index := range 3 {
+		queue = append(queue, waiting(t, ctx, patient, task(fmt.Sprint("job/", index+1), 1)))
+	}
+
 	var placed atomic.Int32
 	inParallel(4, func(scheduler int) {
 		own := must(ordinal.New(ordinal.WithTimeout(patience)))
@@ -294,4 +239,9 @@ func TestCompetingPlacersFillTheMachinesExactly(t *testing.T) {
 	})
 	equal(t, placed.Load(), 200)
 	equal(t, len(strings.Fields(keysOf(client.Scan(ctx, ordinal.Prefix("task/"))))), 200)
+	for index, ended := range queue {
+		must(client.Delete(ctx, fmt.Sprint("job/", index)))
+		is(t, <-ended, nil)
+		equal(t, keysOf(client.Scan(ctx, ordinal.Prefix("job/"))), fmt.Sprint("job/", index+1))
+	}
 }

@@ -21,11 +21,21 @@ type PoolWatch struct {
 // WatchPools loads the pools whose keys have a prefix, or all for "", and keeps them current until it is closed.
 // It accepts [WithDelay] and [AndPrefix]. The context covers only the first load.
 func (c *Client) WatchPools(ctx context.Context, prefix string, options ...FollowOption) (*PoolWatch, error) {
-	delay := 100 * time.Millisecond
-	scope := scope{prefixes: []string{prefix}, keysOnly: true, poolDelay: &delay}
-	if err := scope.apply(options, "WithDelay"); err != nil {
+	scope, err := poolScope(prefix, options)
+	if err != nil {
 		return nil, err
 	}
+	return c.watchPools(ctx, scope)
+}
+
+func poolScope(prefix string, options []FollowOption) (scope, error) {
+	delay := 100 * time.Millisecond
+	pools := scope{prefixes: []string{prefix}, keysOnly: true, poolDelay: &delay}
+	err := pools.apply(options, "WithDelay")
+	return pools, err
+}
+
+func (c *Client) watchPools(ctx context.Context, scope scope) (*PoolWatch, error) {
 	watch := new(PoolWatch)
 	if err := watch.follower.start(ctx, c, scope, watch.apply); err != nil {
 		return nil, err

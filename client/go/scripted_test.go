@@ -30,8 +30,9 @@ const (
 type scripted struct {
 	pb.UnimplementedStoreServer
 	address string
-	rows    string        // The ReadReply of all keys. Without it, the replica has no reads.
-	hanging chan struct{} // It gets an element when a commit begins to hang.
+	rows    string          // The ReadReply of all keys. Without it, the replica has no reads.
+	placer  pb.PlacerServer // Without it, the replica is of version 0.9.
+	hanging chan struct{}   // It gets an element when a commit begins to hang.
 
 	mu         sync.Mutex
 	failures   []string // The first commits fail for these reasons.
@@ -48,6 +49,9 @@ func start(t *testing.T, replica *scripted) *scripted {
 	listener := must(net.Listen("tcp", "127.0.0.1:0"))
 	server := grpc.NewServer()
 	pb.RegisterStoreServer(server, replica)
+	if replica.placer != nil {
+		pb.RegisterPlacerServer(server, replica.placer)
+	}
 	replica.address, replica.hanging = listener.Addr().String(), make(chan struct{}, 1000)
 	go server.Serve(listener)
 	t.Cleanup(server.Stop)

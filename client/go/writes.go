@@ -147,10 +147,6 @@ func (w *Writes) mustBeOpen() {
 // fail keeps the first error.
 func (w *Writes) fail(err error) { w.err = cmp.Or(w.err, err) }
 
-func (w *Writes) requiresLease(lease LeaseID) bool {
-	return slices.ContainsFunc(w.guards, func(guard *pb.Guard) bool { return LeaseID(guard.GetLeaseAlive()) == lease })
-}
-
 func (w *Writes) isEmpty() bool { return len(w.guards) == 0 && len(w.operations) == 0 }
 
 // encode returns a message that later calls do not change.
