@@ -10,7 +10,7 @@ from ._errors import DeniedError, NotRetainedError, OutcomeUnknownError, Refused
 from ._lease import Lease
 from ._mirror import Mirror
 from ._placing.placer import Placer
-from ._placing.task import Placement, Task
+from ._placing.task import Devices, Names, Placement, Task, Template
 from ._pool_watch import PoolView, PoolWatch
 from ._pools import Allocation, Demand, Pool
 from ._reruns import Transacted
@@ -40,8 +40,10 @@ __all__ = [
     "Data",
     "Demand",
     "DeniedError",
+    "Devices",
     "Lease",
     "Mirror",
+    "Names",
     "NotRetainedError",
     "OutcomeUnknownError",
     "Placement",
@@ -57,6 +59,7 @@ __all__ = [
     "StoreError",
     "Subscription",
     "Task",
+    "Template",
     "Tls",
     "Transacted",
     "Transaction",

@@ -11,8 +11,8 @@ from ._errors import OutcomeUnknownError, StoreError
 from ._forks import refuse_inherited
 from ._lease import Lease
 from ._mirror import Mirror, RowCopy
+from ._placing.link import Link
 from ._placing.placer import Placer
-from ._placing.rounds import Rounds
 from ._pool_watch import PoolCopy, PoolWatch
 from ._reruns import Reruns, Transacted, is_outdated
 from ._runtime import Threads, finish
@@ -142,8 +142,8 @@ class Client(AbstractContextManager["Client"]):
         return PoolWatch(finish(PoolCopy(self._replicas, prefixes, delay).load()))
 
     def placer(self, *prefixes: Data) -> Placer:
-        """Starts a placer for the machines, or other pools, under these prefixes. Close it before this client."""
-        return Placer(finish(Rounds.start(self._connection, prefixes)))
+        """Opens a placer for the machines, or other pools, under these prefixes. Close it before this client."""
+        return Placer(finish(Link(self._replicas, prefixes).start()))
 
     def lease(self, ttl: float) -> Lease:
         """Grants a lease that ends `ttl` seconds after its last renewal."""

@@ -13,7 +13,6 @@ from ._security import Tls, tls_of, token_of
 from ._sessions import Sessions
 from ._transaction import BaseTransaction, read_committed, write_request
 from ._values import Committed
-from ._wire import Message
 
 USUAL_ADDRESSES = "127.0.0.1:7411,127.0.0.1:7412,127.0.0.1:7413"
 TIMEOUT_SECONDS_MAX = 86_400
@@ -49,10 +48,7 @@ class Connection:
         self._sessions = Sessions(replicas, name)
 
     async def commit(self, transaction: BaseTransaction) -> Committed:
-        return await self.send(write_request(transaction), len(transaction._choices))
-
-    async def send(self, request: Message, choices: int) -> Committed:
-        """Commits a `CommitRequest`. The result describes its last `choices` groups."""
+        request, choices = write_request(transaction), len(transaction._choices)
         try:
             return read_committed(await self._sessions.commit(request), choices)
         except OutcomeUnknownError as error:

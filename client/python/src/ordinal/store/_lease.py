@@ -49,15 +49,12 @@ class BaseLease:
                 break
         self._replicas.runtime.spawn("lease", self._keep_alive())
 
-    def _stop_renewing(self) -> None:
-        self._lost.set()
-
-    async def _revoke(self, deadline: float | None = None) -> None:
+    async def _revoke(self) -> None:
         if is_inherited():
             return  # The parent still holds it.
-        self._stop_renewing()
+        self._lost.set()
         try:
-            await self._replicas.call("Lease/Revoke", message("LeaseRevokeRequest", lease=self.id), deadline)
+            await self._replicas.call("Lease/Revoke", message("LeaseRevokeRequest", lease=self.id))
         except StoreError as error:
             if error.reason != "LEASE_UNKNOWN":
                 raise

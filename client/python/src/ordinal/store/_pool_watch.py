@@ -34,7 +34,7 @@ class _Numbers:
     """Decodes the updates of one stream, as `PoolUpdate` in store.proto describes them."""
 
     def __init__(self) -> None:
-        self._definitions: dict[int, tuple[bytes, Amounts, bool, Amounts, bool]] = {}
+        self._definitions: dict[int, tuple[bytes, Amounts, bool, Amounts, bool, dict[str, str]]] = {}
         self._pools: dict[int, Pool] = {}
         # What the next complete state changes: the keys that numbers had in the previous one, and the new pools.
         self._replaced: list[bytes] = []
@@ -48,13 +48,14 @@ class _Numbers:
             if each.key:
                 capacity = Amounts(zip(each.dimensions, each.capacities, strict=True))
                 reserved = Amounts(term for term in zip(each.dimensions, each.reserved, strict=False) if term[1])
-                self._definitions[each.number] = each.key, capacity, each.closed, reserved, each.exclusive
+                labels = {label.name: label.value for label in each.labels}
+                self._definitions[each.number] = each.key, capacity, each.closed, reserved, each.exclusive, labels
         uses = iter(update.uses)
         for number in uses:
-            _, capacity, is_closed, reserved, is_name = self._definitions[number]
+            _, capacity, is_closed, reserved, is_name, labels = self._definitions[number]
             allocations = next(uses)
             used = Amounts(zip(capacity, islice(uses, len(capacity)), strict=True))
-            self._pools[number] = Pool(capacity, used, allocations, is_closed, reserved, is_name)
+            self._pools[number] = Pool(capacity, used, allocations, is_closed, reserved, is_name, labels)
             self._changed.add(number)
 
     def take_changes(self) -> dict[bytes, Pool | None]:

@@ -10,6 +10,7 @@ _NAME = re.compile(r"[A-Za-z0-9._/-]{1,63}")
 _DIMENSION = re.compile(r"(\S+)=(\d+)/(\d+)")
 _EXCEEDED_CAPACITY = re.compile(r" capacity:(\S+):(\d+)")
 _RESERVED = re.compile(r" reserved:(\S+):(\d+)")
+_LABEL = re.compile(r" label:(\S+):(\S+)")
 
 
 class Amounts(dict[str, int]):
@@ -90,6 +91,7 @@ class Pool:
     is_closed: bool
     reserved: Mapping[str, int] = field(default_factory=Amounts)
     is_name: bool = False
+    labels: Mapping[str, str] = field(default_factory=dict)
 
     @property
     def free(self) -> dict[str, int]:
@@ -137,6 +139,12 @@ def checked_amount(name: str, amount: int) -> int:
     return int(operator.index(amount))
 
 
+def checked_label(text: str) -> str:
+    if not (isinstance(text, str) and _NAME.fullmatch(text)):
+        raise ValueError(f"a label has the name or value {text!r}; use 1 to 63 ASCII letters, digits or ._/-")
+    return text
+
+
 def read_amounts(text: str) -> dict[str, int]:
     return Amounts({name: int(amount) for name, amount in (term.split("=") for term in text.split())})
 
@@ -151,4 +159,5 @@ def read_pool(text: str) -> Pool:
         is_closed=text.endswith(" closed"),
         reserved=Amounts({name: int(amount) for name, amount in _RESERVED.findall(text)}),
         is_name=text.endswith(" exclusive closed"),
+        labels=dict(_LABEL.findall(text)),
     )

@@ -11,7 +11,7 @@ from .._backoff import pauses
 from ._errors import DeniedError, Failure, StoreError, UnavailableError
 from ._forks import note_closed, note_connected, refuse_inherited
 from ._identity import Detours, StoreIdentity
-from ._runtime import Headers, Runtime, Stream
+from ._runtime import Headers, Requests, Runtime, Stream
 from ._security import Tls, credentials, is_loopback
 from ._store_header import CheckedStream, StoreHeader
 from ._wire import Message, message
@@ -108,7 +108,7 @@ class Replicas:
                 raise self.unavailable(failure.text, failure.reason)
             await self.runtime.wait(self.closed, pause)
 
-    async def stream(self, address: str, method: str, request: Message) -> Stream:
+    async def stream(self, address: str, method: str, request: Message | Requests) -> Stream:
         """Opens a stream of replies."""
         self.begin_use()
         await self._learn_members(address, FIRST_ATTEMPT_SECONDS)

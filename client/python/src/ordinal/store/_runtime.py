@@ -19,6 +19,8 @@ T = TypeVar("T")
 Work = Coroutine[Any, Any, T]
 Headers = Sequence[tuple[str, str]]
 Options = Sequence[tuple[str, int]]
+Requests = Callable[[], Work[Message | None]]
+"""Waits for the next request of a stream, and returns None after the last."""
 
 
 class Flag(Protocol):
@@ -71,7 +73,7 @@ class Runtime(ABC):
     ) -> tuple[Message, Headers]: ...
 
     @abstractmethod
-    def stream(self, channel: Any, method: str, request: Message, headers: Headers) -> StreamWithHeaders: ...
+    def stream(self, channel: Any, method: str, request: Message | Requests, headers: Headers) -> StreamWithHeaders: ...
 
     @abstractmethod
     async def close(self, channels: Iterable[Any]) -> None: ...
@@ -118,6 +120,11 @@ def finish(work: Work[T]) -> T:
         value: T = done.value
         return value
     raise AssertionError(f"{work} has suspended in a blocking client")
+
+
+def _each_of(requests: Requests) -> Iterator[Message]:
+    while (request := finish(requests())) is not None:
+        yield request
 
 
 class _BlockingMutex(AbstractAsyncContextManager[None]):
@@ -172,7 +179,9 @@ class Threads(Runtime):
         reply, done = stub(channel.unary_unary, method).with_call(request, timeout=seconds, metadata=headers)
         return reply, done.initial_metadata() or ()
 
-    def stream(self, channel: Any, method: str, request: Message, headers: Headers) -> StreamWithHeaders:
+    def stream(self, channel: Any, method: str, request: Message | Requests, headers: Headers) -> StreamWithHeaders:
+        if callable(request):  # gRPC takes the requests in a thread of its own.
+            return _BlockingStream(stub(channel.stream_stream, method)(_each_of(request), metadata=headers))
         return _BlockingStream(stub(channel.unary_stream, method)(request, metadata=headers))
 
     async def close(self, channels: Iterable[Any]) -> None:

@@ -30,7 +30,7 @@ class SilenceTimer:
         runtime.spawn("silence", self._watch())
 
     async def read(self) -> Message | None:
-        """Returns the next reply that is no heartbeat, or None at the end."""
+        """Returns the next reply of a subscription that is no heartbeat, or None at the end."""
         while True:
             self._waiting_since = since = time.monotonic()
             if (reply := await self._stream.read()) is None:
@@ -38,11 +38,17 @@ class SilenceTimer:
             if reply.HasField("state"):
                 self._is_loading = not reply.state.last
             self._heard(since)
-            self._waiting_since = None
             if reply.HasField("records"):
                 self._served()
             if not reply.HasField("heartbeat"):
                 return reply
+
+    async def read_any(self) -> Message | None:
+        """Returns the next reply of any stream, or None at the end."""
+        self._waiting_since = since = time.monotonic()
+        if (reply := await self._stream.read()) is not None:
+            self._heard(since)
+        return reply
 
     def cancel(self) -> None:
         self._ended.set()
@@ -50,7 +56,7 @@ class SilenceTimer:
 
     def _heard(self, since: float) -> None:
         """A slow answer raises the limit. Fast ones lower it, but not during a load, whose slow page may follow."""
-        now = time.monotonic()
+        now, self._waiting_since = time.monotonic(), None
         kept = self.limit if self._is_loading else self.limit * 3 / 4
         self.limit = min(max(SILENCE_SECONDS, 2 * (now - since), kept), SILENCE_SECONDS_MAX)
         if now - self._began >= SERVED_SECONDS_MIN:

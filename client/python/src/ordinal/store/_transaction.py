@@ -7,7 +7,7 @@ from typing import Self, TypeVar
 
 from ._footprint import Footprint, Freed
 from ._lease import BaseLease
-from ._pools import Demand, checked_amount, write_amounts
+from ._pools import Demand, checked_amount, checked_label, write_amounts
 from ._runtime import finish
 from ._values import Committed, Data, Range, Row, encode, millis, read_refusal
 from ._view import Position, View
@@ -23,7 +23,7 @@ def _id_of(lease: BaseLease | int) -> int:
     return lease if isinstance(lease, int) else lease.id
 
 
-def _put(key: Data, value: Data, lease: BaseLease | int | None, ttl: float | None) -> Message:
+def write_put(key: Data, value: Data, lease: BaseLease | int | None, ttl: float | None) -> Message:
     if lease is not None and ttl is not None:
         raise ValueError(f"{key!r} has both a lease and a ttl; leave one out")
     put = message("Put", value=encode(value))
@@ -34,7 +34,7 @@ def _put(key: Data, value: Data, lease: BaseLease | int | None, ttl: float | Non
     return put
 
 
-def _demand(demand: Demand) -> Message:
+def write_demand(demand: Demand) -> Message:
     return message(
         "Demand",
         amounts=write_amounts(demand.amounts),
@@ -44,6 +44,10 @@ def _demand(demand: Demand) -> Message:
         reserving=demand.is_reserving or None,
         exclusive=demand.is_exclusive or None,
     )
+
+
+def _labels(labels: Mapping[str, str]) -> list[dict[str, str]]:
+    return [{"name": checked_label(name), "value": checked_label(value)} for name, value in sorted(labels.items())]
 
 
 class Writes:
@@ -56,7 +60,7 @@ class Writes:
 
     def put(self, key: Data, value: Data, *, lease: BaseLease | int | None = None, ttl: float | None = None) -> Self:
         """Sets a value. The key is deleted when `lease` ends, or after `ttl` seconds."""
-        return self._write(key, put=_put(key, value, lease, ttl))
+        return self._write(key, put=write_put(key, value, lease, ttl))
 
     def allocate(
         self, key: Data, value: Data, *demands: Demand, lease: BaseLease | int | None = None, ttl: float | None = None
@@ -67,7 +71,7 @@ class Writes:
         the row frees them.
         """
         self._frees(key)
-        return self._write(key, allocate={"put": _put(key, value, lease, ttl), "demands": self._demands(demands)})
+        return self._write(key, allocate={"put": write_put(key, value, lease, ttl), "demands": self._demands(demands)})
 
     def reallocate(self, key: Data, *demands: Demand, replacing: Range | Data | None = None) -> Self:
         """Replaces the allocations of a row, and keeps its value, lease and deadline. A missing row is refused.
@@ -86,9 +90,19 @@ class Writes:
         """Replaces the value of a row, and keeps its lease, deadline and allocations. A missing row is refused."""
         return self._write(key, update_value={"value": encode(value)})
 
-    def create_pool(self, key: Data, capacity: Mapping[str, int]) -> Self:
+    def create_pool(self, key: Data, capacity: Mapping[str, int], *, labels: Mapping[str, str] | None = None) -> Self:
         """Creates an open resource pool. It is refused if the key exists."""
-        return self._write(key, create_pool={"capacity": write_amounts(capacity)})
+        checked = _labels(labels or {})
+        self._write(key, create_pool={"capacity": write_amounts(capacity)})
+        return self._write(key, label_pool={"labels": checked}) if checked else self
+
+    def label_pool(self, key: Data, labels: Mapping[str, str]) -> Self:
+        """Sets labels of a pool, by which tasks select machines. It keeps the other labels, and never conflicts."""
+        return self._write(key, label_pool={"labels": _labels(labels)})
+
+    def unlabel_pool(self, key: Data, *names: str) -> Self:
+        """Removes labels of a pool. It never conflicts."""
+        return self._write(key, label_pool={"labels": [{"name": checked_label(name)} for name in names]})
 
     def resize_pool(self, key: Data, capacity: Mapping[str, int]) -> Self:
         """Replaces the capacity in all dimensions. It is refused below the pool's use."""
@@ -161,7 +175,7 @@ class Writes:
     def _demands(self, demands: tuple[Demand, ...]) -> list[Message]:
         for each in demands:
             self._written.keys.update(map(encode, each.pools))
-        return list(map(_demand, demands))
+        return list(map(write_demand, demands))
 
     def _frees(self, key: Data) -> None:
         row = encode(key)

@@ -8,7 +8,7 @@ from ._wire import Message
 
 KEYS_MAX = 4096
 RANGES_MAX = 1024
-_NEVER_READS = ("add", "claim", "set_capacity", "delete_holders")
+_NEVER_READS = ("add", "claim", "set_capacity", "label_pool", "delete_holders")
 
 
 class ViewReads:

@@ -9,7 +9,7 @@ from typing import TypeVar
 from .._connection import Connection, connect
 from .._errors import OutcomeUnknownError, StoreError
 from .._mirror import RowCopy
-from .._placing.rounds import Rounds
+from .._placing.link import Link
 from .._pool_watch import PoolCopy
 from .._reruns import Reruns, Transacted
 from .._security import Tls
@@ -136,7 +136,7 @@ class AsyncClient(Closing):
 
     def placer(self, *prefixes: Data) -> Opening[AsyncPlacer]:
         async def start() -> AsyncPlacer:
-            return AsyncPlacer(await Rounds.start(self._connection, prefixes))
+            return AsyncPlacer(await Link(self._replicas, prefixes).start())
 
         return Opening(start())
 

@@ -4,12 +4,14 @@ import asyncio
 from abc import abstractmethod
 from collections.abc import AsyncIterator, Generator
 from contextlib import AbstractAsyncContextManager
+from functools import partial
 from typing import Any, Generic, Self, TypeVar, cast
 
 from .._errors import keeping_interruption
 from .._follower import BaseFollower
 from .._lease import BaseLease
-from .._placing.rounds import Rounds
+from .._placing.call import Call, Outcome, options_of
+from .._placing.link import Link
 from .._placing.task import Placement, Task
 from .._pool_watch import PoolView
 from .._runtime import Work
@@ -101,29 +103,47 @@ class AsyncSubscription(BaseSubscription, Closing, AsyncIterator[Record]):
             await asyncio.gather(self._ahead, return_exceptions=True)
 
 
+def _deliver(future: asyncio.Future[Placement], outcome: Outcome) -> None:
+    if outcome is None or future.done():
+        return
+    if isinstance(outcome, Placement):
+        future.set_result(outcome)
+    else:
+        future.set_exception(outcome)
+
+
 class AsyncPlacer(Closing):
     """A `Placer` for asyncio."""
 
-    def __init__(self, rounds: Rounds) -> None:
-        self._rounds = rounds
+    def __init__(self, link: Link) -> None:
+        self._link = link
 
     @property
     def pending(self) -> int:
-        return self._rounds.pending
+        return self._link.calls.pending
 
-    async def place(self, *tasks: Task, wait: float = 0, reserve: Data | None = None) -> Placement:
+    async def place(
+        self,
+        *tasks: Task,
+        wait: float = 0,
+        reserve: Data | None = None,
+        priority: int = 0,
+        together: str | bool = False,
+        apart: str | bool = False,
+    ) -> Placement:
         """As `Placer.place`. Cancelling the calling task withdraws the call.
 
         A placement with further `writes` that is on its way at that moment may still take effect.
         """
-        pending = self._rounds.submit(tasks, wait, reserve)
+        future: asyncio.Future[Placement] = asyncio.Future()
+        call = Call(tasks, wait, options_of(reserve, priority, together, apart), partial(_deliver, future))
+        self._link.submit(call)
         try:
-            return await asyncio.wrap_future(pending)
+            return await future
         except asyncio.CancelledError:
-            if not pending.cancel() and pending.done():  # The result was already on its way.
-                await self._rounds.take_back(pending)
+            self._link.calls.take_back(call)
             raise
 
     async def close(self) -> None:
-        self._rounds.stop()
-        await self._rounds.join()
+        self._link.close()
+        await self._link.join()

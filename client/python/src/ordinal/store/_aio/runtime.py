@@ -1,13 +1,13 @@
 """Runs the client's coroutines on asyncio and grpc.aio."""
 
 import asyncio
-from collections.abc import Iterable
+from collections.abc import AsyncIterator, Iterable
 from contextlib import AbstractAsyncContextManager
 from typing import Any, TypeVar
 
 import grpc
 
-from .._runtime import Flag, Headers, Options, Runtime, StreamWithHeaders, Work
+from .._runtime import Flag, Headers, Options, Requests, Runtime, StreamWithHeaders, Work
 from .._wire import Message, stub
 
 T = TypeVar("T")
@@ -53,6 +53,11 @@ async def _reply(call: Any) -> tuple[Message, Headers]:
 
 async def _headers(call: Any) -> Headers:
     return tuple(await call.initial_metadata() or ())
+
+
+async def _each_of(requests: Requests) -> AsyncIterator[Message]:
+    while (request := await requests()) is not None:
+        yield request
 
 
 class _Stream:
@@ -121,8 +126,11 @@ class Tasks(Runtime):
         self._track(channel, call)
         return await _reply(call)
 
-    def stream(self, channel: Any, method: str, request: Message, headers: Headers) -> StreamWithHeaders:
-        call = stub(channel.unary_stream, method)(request, metadata=tuple(headers))
+    def stream(self, channel: Any, method: str, request: Message | Requests, headers: Headers) -> StreamWithHeaders:
+        if callable(request):
+            call = stub(channel.stream_stream, method)(_each_of(request), metadata=tuple(headers))
+        else:
+            call = stub(channel.unary_stream, method)(request, metadata=tuple(headers))
         self._track(channel, call)
         return _Stream(call)
 

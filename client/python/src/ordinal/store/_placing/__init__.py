@@ -1,1 +1,1 @@
-"""The call that places a task. Only `rounds` and `placer` do I/O."""
+"""The client of the placer that the store's leader hosts. `link` talks to it, and `functions` has a watch."""
