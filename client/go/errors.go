@@ -50,9 +50,9 @@ func (e *Error) Unwrap() error { return e.cause }
 
 // A RefusedError says why the store has refused a transaction. It matches [ErrRefused], and possibly [ErrConflict].
 type RefusedError struct {
-	// Refusals has the reasons of up to 16 groups.
+	// Refusals has the reasons of up to 16 groups. That of a [Placer] has only its text.
 	Refusals []Refusal
-	// Order is the order ID of the state on which the store has decided.
+	// Order is the order ID of the state on which the store has decided, or 0 for a Placer.
 	Order OrderID
 
 	isConflict bool
