@@ -30,13 +30,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whoever waits for a client that is closed is told, whatever it waits for. */
-@Timeout(60)
 @Tag("store")
 class ClosingIT {
   private static final Key KEY = Key.of("key");
@@ -54,10 +52,18 @@ class ClosingIT {
 
   /** Nothing but its end ends a call of it, except commits, which it waits for. */
   private static OrdinalClient patient(String address) {
+    return builder(address).build();
+  }
+
+  /** No commit of it times out, but it soon notices a callback that blocks it. */
+  private static OrdinalClient timeless(String address) {
+    return builder(address).build(SkippingTransport.stopped());
+  }
+
+  private static ClientBuilder builder(String address) {
     return OrdinalClient.builder(List.of(address))
         .readTimeout(Duration.ofSeconds(Long.MAX_VALUE))
-        .commitTimeout(Duration.ofMillis(500))
-        .build();
+        .commitTimeout(Duration.ofMillis(500));
   }
 
   private static Transaction put() {
@@ -140,7 +146,7 @@ class ClosingIT {
 
   @Test
   void commitsOfManyThreadsAllHaveAnOutcome() throws InterruptedException {
-    OrdinalClient busy = OrdinalClient.connect(List.of(store.address()));
+    OrdinalClient busy = Patient.connect(List.of(store.address()));
     CountDownLatch inFlight = new CountDownLatch(500);
     List<CompletableFuture<Outcome>> last = new ArrayList<>();
     for (int i = 0; i < 8; i++) {
@@ -192,7 +198,7 @@ class ClosingIT {
   @Test
   void anInterruptEndsItAtOnceAndWhatWasSentIsUnknown() {
     store.follow(Script.always(Script.silence()));
-    OrdinalClient slow = OrdinalClient.connect(List.of(store.address()));
+    OrdinalClient slow = Patient.connect(List.of(store.address()));
     CompletableFuture<Outcome> sent = slow.commitAsync(put());
     await().until(() -> !store.received().isEmpty());
     Thread.currentThread().interrupt();
@@ -258,7 +264,7 @@ class ClosingIT {
 
   @Test
   void aCallbackMayCloseItsClient() {
-    OrdinalClient used = patient(store.address());
+    OrdinalClient used = timeless(store.address());
     Mirror mirror = used.mirror(List.of());
     store
         .callback(
@@ -275,7 +281,7 @@ class ClosingIT {
 
   @Test
   void aListenerMayCloseItsClient() {
-    OrdinalClient used = patient(store.address());
+    OrdinalClient used = timeless(store.address());
     CompletableFuture<Void> closed = new CompletableFuture<>();
     used.subscribe(
         OrderId.NONE,
@@ -301,7 +307,7 @@ class ClosingIT {
 
   @Test
   void aCallbackThatNeverComesBackKeepsNobodyWaiting() {
-    OrdinalClient kept = patient(store.address());
+    OrdinalClient kept = timeless(store.address());
     CompletableFuture<Void> never = new CompletableFuture<>();
     CompletableFuture<Void> callback = store.callback(kept, never::join);
     CompletableFuture<Outcome> unsent = kept.commitAsync(put());

@@ -1,6 +1,7 @@
 package dev.ordinal.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.client.internal.commit.Session;
 import dev.ordinal.proto.store.v1.NotAccepted;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class CommitTimeoutIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-  private final SkippingTransport time = new SkippingTransport();
+  private final SkippingTransport time = SkippingTransport.stopped();
   private final ModelJournal journal = new ModelJournal();
   private final ScriptedStore first = new ScriptedStore(journal);
   private final ScriptedStore second = new ScriptedStore(journal);
@@ -29,7 +30,9 @@ class CommitTimeoutIT {
   }
 
   private OrdinalClient client() {
-    return OrdinalClient.builder(List.of(first.address(), second.address())).build(time);
+    return OrdinalClient.builder(List.of(first.address(), second.address()))
+        .commitTimeout(Duration.ofDays(1))
+        .build(time);
   }
 
   private static Transaction put(String key) {
@@ -55,23 +58,28 @@ class CommitTimeoutIT {
       for (int i = 0; i < Session.WINDOW; i++) {
         var _ = client.commitAsync(put("b"));
       }
+      CompletableFuture<Outcome> behind = client.commitAsync(put("c"));
+      await().until(() -> first.received().size() > Session.WINDOW);
+      time.skip(TIMEOUT);
 
-      assertThat(client.commit(put("c"))).asString().doesNotContain("could be reached");
+      assertThat(behind.join()).asString().doesNotContain("could be reached");
     }
   }
 
   @Test
   void aStoreThatIsNotThereIsNotAccepted() {
     first.close();
-    second.close();
-    try (OrdinalClient client = impatient()) {
+    try (OrdinalClient client =
+        OrdinalClient.builder(List.of(first.address()))
+            .commitTimeout(Duration.ofSeconds(1))
+            .build()) {
       assertThat(client.commit(put("a"))).isInstanceOf(Outcome.NotAccepted.class);
     }
   }
 
   @Test
   void aReplicaThatOnlyRefusesIsLeftForAnother() {
-    first.follow(Script.always(Script.overloaded()));
+    first.follow(Script.always(time.lasting(Duration.ofSeconds(1), Script.overloaded())));
     try (OrdinalClient client = client()) {
       assertThat(client.commit(put("a"))).isInstanceOf(Outcome.Committed.class);
     }
@@ -161,6 +169,7 @@ class CommitTimeoutIT {
       CompletableFuture<Outcome> passedOver = client.commitAsync(put("passed over"));
       for (int i = 0; !passedOver.isDone(); i++) {
         client.commit(put("k" + i)).orThrow();
+        time.skip(Duration.ofSeconds(1));
       }
       assertThat(passedOver.join())
           .isEqualTo(
@@ -171,6 +180,7 @@ class CommitTimeoutIT {
   }
 
   private OrdinalClient impatient() {
+    time.skipPausesOf(TIMEOUT);
     return OrdinalClient.builder(List.of(first.address())).commitTimeout(TIMEOUT).build(time);
   }
 }

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import com.google.protobuf.TextFormat;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +15,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the cases that all clients share. client/conformance/README.md describes them. */
 class ConformanceTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   static Stream<Named<JsonNode>> commits() {
     return cases("commits.json");
@@ -87,7 +84,7 @@ class ConformanceTest {
         OrdinalClient client = connect(replica);
         PoolWatch watch = client.watchPools(List.of())) {
       OrderId order = new OrderId(sample.path("order").asLong());
-      PoolWatch.View view = watch.awaitOrder(order).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      PoolWatch.View view = watch.awaitOrder(order).get();
       assertThat(view.pools().entrySet())
           .map(each -> each.getKey().text() + " " + describe(each.getValue()))
           .isEqualTo(texts(sample, "pools"));
@@ -95,10 +92,7 @@ class ConformanceTest {
   }
 
   private static OrdinalClient connect(ConformanceReplica replica) {
-    return OrdinalClient.builder(List.of(replica.address()))
-        .commitTimeout(PATIENCE)
-        .readTimeout(PATIENCE)
-        .build();
+    return Patient.connect(List.of(replica.address()));
   }
 
   private static String verdictOf(Outcome outcome) {

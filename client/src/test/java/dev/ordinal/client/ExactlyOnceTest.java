@@ -10,7 +10,6 @@ import io.grpc.Status;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +34,7 @@ class ExactlyOnceTest {
   static void loadClasses() {
     try (ScriptedStore store = new ScriptedStore(new ModelJournal());
         OrdinalClient client =
-            OrdinalClient.builder(List.of(store.address()))
-                .commitTimeout(Duration.ofMinutes(1))
+            Patient.builder(List.of(store.address()))
                 .build()) {
       client.commit(put("a")).orThrow();
     }
@@ -49,7 +47,7 @@ class ExactlyOnceTest {
   }
 
   private OrdinalClient client() {
-    return OrdinalClient.connect(List.of(first.address(), second.address()));
+    return Patient.connect(List.of(first.address(), second.address()));
   }
 
   private static Transaction put(String key) {
@@ -69,7 +67,7 @@ class ExactlyOnceTest {
   @Test
   void aFrameThatIsRefusedForAnExpiredTokenIsSentAgainEvenWithoutASession() {
     ErrorInfo expired = ErrorInfo.newBuilder().setReason("EXPIRED").build();
-    try (OrdinalClient client = OrdinalClient.connect(List.of(first.address()))) {
+    try (OrdinalClient client = Patient.connect(List.of(first.address()))) {
       for (String key : List.of("on a new stream", "on a used stream")) {
         first.refuseNextFrame(StatusDetails.error(Status.Code.UNAUTHENTICATED, expired));
         Transaction once =
@@ -104,7 +102,7 @@ class ExactlyOnceTest {
   @Test
   void aHintIsFollowedToALeaderThatWasNotConfigured() {
     first.follow(Script.always(Script.notLeader(second.address())));
-    try (OrdinalClient client = OrdinalClient.connect(List.of(first.address()))) {
+    try (OrdinalClient client = Patient.connect(List.of(first.address()))) {
       assertThat(client.commit(put("a"))).isInstanceOf(Outcome.Committed.class);
     }
   }
@@ -231,7 +229,7 @@ class ExactlyOnceTest {
   void unaryCommitsAreRepeatedInTheSameWay() {
     first.follow(Script.first(Script.commitAndDrop(), Script.commitUndetermined()));
     try (OrdinalClient client =
-        OrdinalClient.builder(List.of(first.address())).unary(true).build()) {
+        Patient.builder(List.of(first.address())).unary(true).build()) {
       List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
       IntStream.range(0, 50).forEach(i -> outcomes.add(client.commitAsync(put("k" + i))));
       assertThat(outcomes).allSatisfy(each -> assertThat(each.join().isCommitted()).isTrue());
@@ -244,7 +242,7 @@ class ExactlyOnceTest {
     first.close();
     Script.Step stale = Script.notLeader(first.address());
     second.follow(Script.first(stale, stale, stale));
-    try (OrdinalClient client = OrdinalClient.connect(List.of(second.address(), first.address()))) {
+    try (OrdinalClient client = Patient.connect(List.of(second.address(), first.address()))) {
       assertThat(client.commit(put("a"))).isInstanceOf(Outcome.Committed.class);
     }
     assertThat(second.received()).hasSize(4);
@@ -254,7 +252,7 @@ class ExactlyOnceTest {
   void aLeaderThatIsNamedAndOnlyAcceptsConnectionsIsLeftForAnother() throws IOException {
     try (ServerSocket mute = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
       second.follow(Script.first(Script.notLeader("127.0.0.1:" + mute.getLocalPort())));
-      try (OrdinalClient client = OrdinalClient.connect(List.of(second.address()))) {
+      try (OrdinalClient client = Patient.connect(List.of(second.address()))) {
         assertThat(client.commit(put("a"))).isInstanceOf(Outcome.Committed.class);
       }
     }

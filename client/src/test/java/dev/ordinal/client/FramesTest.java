@@ -25,7 +25,7 @@ class FramesTest {
 
   @BeforeEach
   void connect() {
-    client = OrdinalClient.builder(List.of(store.address())).build(time);
+    client = Patient.builder(List.of(store.address())).build(time);
   }
 
   @AfterEach
@@ -130,7 +130,7 @@ class FramesTest {
     Duration timeout = Duration.ofMinutes(1);
     SkippingTransport ownTime = new SkippingTransport();
     try (OrdinalClient small =
-        OrdinalClient.builder(List.of(store.address()))
+        Patient.builder(List.of(store.address()))
             .outstandingMax(2)
             .commitTimeout(timeout)
             .build(ownTime)) {

@@ -25,7 +25,7 @@ class LockTest {
   private final ScriptedStore store = new ScriptedStore(journal);
   private final SkippingTransport time = new SkippingTransport();
   private final OrdinalClient client =
-      OrdinalClient.builder(List.of(store.address())).commitTimeout(TIMEOUT).build(time);
+      Patient.builder(List.of(store.address())).commitTimeout(TIMEOUT).build(time);
   private final Lease lease = client.lease(Duration.ofMinutes(5));
 
   @AfterEach

@@ -25,7 +25,7 @@ class PoolWatchTest {
   private static final Key B = Key.of("node/b");
 
   private final ScriptedStore store = new ScriptedStore(new ModelJournal());
-  private final OrdinalClient client = OrdinalClient.connect(List.of(store.address()));
+  private final OrdinalClient client = Patient.connect(List.of(store.address()));
   private final PoolWatch watch = client.watchPools(List.of(Key.of("node/")));
   private PoolWatch.View first;
 
@@ -205,7 +205,7 @@ class PoolWatchTest {
     ScriptedStore dead = new ScriptedStore(new ModelJournal());
     List<String> addresses = List.of(dead.address(), store.address());
     dead.close();
-    try (OrdinalClient reader = OrdinalClient.connect(addresses)) {
+    try (OrdinalClient reader = Patient.connect(addresses)) {
       PoolWatch onlyWatching = reader.watchPools(List.of(Key.of("node/")));
       awaitSubscriptions(2);
       for (long order = 11; order <= 12; order++) {

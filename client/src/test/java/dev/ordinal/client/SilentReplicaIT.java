@@ -9,7 +9,6 @@ import dev.ordinal.proto.store.v1.ReadReply;
 import dev.ordinal.proto.store.v1.ReadRequest;
 import dev.ordinal.proto.store.v1.SubscribeReply;
 import io.grpc.Context;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -25,7 +24,7 @@ class SilentReplicaIT {
   private final ModelJournal journal = new ModelJournal();
   private final ScriptedStore store = new ScriptedStore(journal);
   private final OrdinalClient client =
-      OrdinalClient.builder(List.of(store.address())).readTimeout(Duration.ofMinutes(2)).build();
+      Patient.builder(List.of(store.address())).build();
 
   @AfterEach
   void close() {
@@ -72,7 +71,7 @@ class SilentReplicaIT {
         };
     try (ScriptedStore other = new ScriptedStore(journal)) {
       List<String> members = List.of(store.address(), other.address());
-      try (OrdinalClient both = OrdinalClient.builder(members).build()) {
+      try (OrdinalClient both = Patient.builder(members).build()) {
         // It connects first, because an attempt without a connection is short anyway.
         readAtLeader(both);
         for (ScriptedStore each : List.of(store, other)) {

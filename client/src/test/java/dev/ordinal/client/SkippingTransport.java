@@ -14,7 +14,9 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,27 @@ import org.jspecify.annotations.Nullable;
 public final class SkippingTransport implements Transport {
   private final Transport real = new NettyTransport();
   private final AtomicLong skippedNanos = new AtomicLong();
+  private final LongSupplier clock;
+  private volatile @Nullable Duration skippedPause;
+
+  /** Its clock also runs by itself. */
+  public SkippingTransport() {
+    this(System::nanoTime);
+  }
+
+  private SkippingTransport(LongSupplier clock) {
+    this.clock = clock;
+  }
+
+  /** Its clock moves only when it is skipped, so a slow machine makes nothing time out. */
+  public static SkippingTransport stopped() {
+    return new SkippingTransport(() -> 0);
+  }
+
+  /** A timer of exactly this length skips it, and fires at once. */
+  void skipPausesOf(Duration pause) {
+    skippedPause = pause;
+  }
 
   public void skip(Duration time) {
     skippedNanos.addAndGet(time.toNanos());
@@ -49,7 +72,7 @@ public final class SkippingTransport implements Transport {
 
   private Object onHost(Method method, Object[] arguments) throws Throwable {
     if (method.getName().equals("nanoTime")) {
-      return real.host().nanoTime() + skippedNanos.get();
+      return clock.getAsLong() + skippedNanos.get();
     }
     try {
       return method.invoke(real.host(), arguments);
@@ -60,7 +83,37 @@ public final class SkippingTransport implements Transport {
 
   @Override
   public SerialExecutor loop() {
-    return real.loop();
+    SerialExecutor loop = real.loop();
+    return new SerialExecutor() {
+      @Override
+      public void execute(Runnable task) {
+        loop.execute(task);
+      }
+
+      @Override
+      public Future<?> schedule(Duration delay, Runnable task) {
+        if (!delay.equals(skippedPause)) {
+          return loop.schedule(delay, task);
+        }
+        skip(delay);
+        return loop.schedule(Duration.ZERO, task);
+      }
+
+      @Override
+      public @Nullable Thread thread() {
+        return loop.thread();
+      }
+
+      @Override
+      public boolean isBusy() {
+        return loop.isBusy();
+      }
+
+      @Override
+      public void shutdown() {
+        loop.shutdown();
+      }
+    };
   }
 
   @Override

@@ -37,7 +37,7 @@ class SubscribeTest {
       new RecordTail.Span(HistoryId.ANY, OrderId.of(5), null, false);
 
   private final ScriptedStore store = new ScriptedStore(new ModelJournal());
-  private final OrdinalClient client = OrdinalClient.connect(List.of(store.address()));
+  private final OrdinalClient client = Patient.connect(List.of(store.address()));
   private final Collector collector = new Collector();
 
   @BeforeEach

@@ -22,7 +22,7 @@ class TransactTest {
   private final ModelJournal journal = new ModelJournal();
   private final ScriptedStore store = new ScriptedStore(journal);
   private final OrdinalClient client =
-      OrdinalClient.builder(List.of(store.address())).transactAttempts(4).build();
+      Patient.builder(List.of(store.address())).transactAttempts(4).build();
 
   @AfterEach
   void close() {
@@ -45,7 +45,7 @@ class TransactTest {
   @Test
   void concurrentIncrementsAreAllCounted() {
     OrdinalClient patient =
-        OrdinalClient.builder(List.of(store.address())).transactAttempts(1_000).build();
+        Patient.builder(List.of(store.address())).transactAttempts(1_000).build();
     try (patient) {
       IntStream.range(0, 8)
           .parallel()

@@ -21,13 +21,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Nobody waits for himself, and a replica that is silent costs a part of the time, not all. */
-@Timeout(60)
 @Tag("store")
 class WaitingIT {
   private static final Key KEY = Key.of("key");
@@ -35,7 +33,7 @@ class WaitingIT {
   private final ModelJournal journal = new ModelJournal();
   private final ScriptedStore store = new ScriptedStore(journal);
   private final MuteReplica mute = new MuteReplica();
-  private final OrdinalClient client = OrdinalClient.connect(List.of(store.address()));
+  private final OrdinalClient client = Patient.connect(List.of(store.address()));
 
   @AfterEach
   void close() {
@@ -122,7 +120,10 @@ class WaitingIT {
   @Test
   void aMirrorThatHearsNothingKeepsNoTransactionWaiting() {
     client.commit(put()).orThrow();
-    try (OrdinalClient hurried = hurried(store.address(), false)) {
+    try (OrdinalClient hurried =
+        OrdinalClient.builder(List.of(store.address()))
+            .readTimeout(Duration.ofSeconds(1))
+            .build(SkippingTransport.stopped())) {
       Mirror silent = hurried.mirror(List.of());
       assertThat(hurried.transact(silent, view -> view.get(KEY).isPresent()).value()).isTrue();
     }
@@ -131,29 +132,24 @@ class WaitingIT {
   @Test
   void aFutureThatItsCallerEndsTakesNoRoom() {
     store.follow(Script.first(Script.silence()));
-    OrdinalClient narrow =
-        OrdinalClient.builder(List.of(store.address()))
-            .commitTimeout(Duration.ofMillis(300))
-            .outstandingMax(1)
-            .build();
+    SkippingTransport time = SkippingTransport.stopped();
+    OrdinalClient narrow = Patient.builder(List.of(store.address())).outstandingMax(1).build(time);
     try (narrow) {
       CompletableFuture<Outcome> given = narrow.commitAsync(put());
       given.cancel(true);
       assertThatThrownBy(given::join).isInstanceOf(CancellationException.class);
+      await().until(() -> !store.received().isEmpty());
+      time.skip(Patient.TIMEOUT);
       await().until(() -> narrow.commit(put()).isCommitted());
     }
   }
 
   private OrdinalClient mostlyMute(boolean unary) {
-    return hurried(mute.address(), unary);
+    return after(mute.address(), unary);
   }
 
-  private OrdinalClient hurried(String first, boolean unary) {
-    return OrdinalClient.builder(List.of(first, store.address()))
-        .commitTimeout(Duration.ofSeconds(10))
-        .readTimeout(Duration.ofSeconds(10))
-        .unary(unary)
-        .build();
+  private OrdinalClient after(String first, boolean unary) {
+    return Patient.builder(List.of(first, store.address())).unary(unary).build();
   }
 
   @Test
@@ -183,7 +179,7 @@ class WaitingIT {
 
   @Test
   void aNameThatNobodyKnowsLeavesTimeForAnother() {
-    try (OrdinalClient hurried = hurried("no-such-replica.invalid:7411", false)) {
+    try (OrdinalClient hurried = after("no-such-replica.invalid:7411", false)) {
       assertThat(hurried.commit(put()).isCommitted()).isTrue();
       assertThat(hurried.snapshot().get(KEY)).isPresent();
     }

@@ -16,6 +16,7 @@ import dev.ordinal.client.ModelJournal;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.ReadView;
+import dev.ordinal.client.Patient;
 import dev.ordinal.client.ScriptedStore;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
@@ -41,7 +42,7 @@ import org.junit.jupiter.api.Test;
 /** A mirror is always exactly the state at its order ID. */
 class MirrorTest {
   private final ScriptedStore store = new ScriptedStore(new ModelJournal());
-  private final OrdinalClient client = OrdinalClient.connect(List.of(store.address()));
+  private final OrdinalClient client = Patient.connect(List.of(store.address()));
   private final Mirror mirror = client.mirror(List.of(Key.of("node/")));
   private final List<MirrorEvent> events = new CopyOnWriteArrayList<>();
 
@@ -163,7 +164,7 @@ class MirrorTest {
     ModelJournal journal = new ModelJournal();
     try (ScriptedStore leader = new ScriptedStore(journal);
         ScriptedStore follower = new ScriptedStore(journal);
-        OrdinalClient both = OrdinalClient.connect(List.of(leader.address(), follower.address()));
+        OrdinalClient both = Patient.connect(List.of(leader.address(), follower.address()));
         Mirror moving = both.mirror(List.of(Key.of("node/")))) {
       await()
           .until(() -> {
@@ -272,7 +273,7 @@ class MirrorTest {
     var waiting = mirror.awaitOrder(OrderId.of(1_000));
     mirror.close();
     assertThat(waiting)
-        .failsWithin(java.time.Duration.ofSeconds(10))
+        .failsWithin(Patient.TIMEOUT)
         .withThrowableThat()
         .withMessageContaining("closed");
     assertThat(contents(mirror.view())).containsExactly("node/a=1", "node/b=2");
@@ -281,7 +282,7 @@ class MirrorTest {
   @Test
   void aClientTellsTheStoreHowLongItsMirrorsCanWait() {
     assertThat(subscribed(1).getBatchMillis()).isZero();
-    ClientBuilder builder = OrdinalClient.builder(List.of(store.address()));
+    ClientBuilder builder = Patient.builder(List.of(store.address()));
     try (OrdinalClient patient = builder.mirrorDelay(Duration.ofMillis(250)).build();
         Mirror delayed = patient.mirror(List.of(Key.of("node/")))) {
       assertThat(subscribed(2).getBatchMillis()).isEqualTo(250);

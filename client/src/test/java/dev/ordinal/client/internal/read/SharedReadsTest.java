@@ -9,6 +9,7 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.ModelJournal;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Row;
+import dev.ordinal.client.Patient;
 import dev.ordinal.client.ScriptedStore;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
@@ -32,7 +33,7 @@ class SharedReadsTest {
 
   private final ModelJournal journal = new ModelJournal();
   private final ScriptedStore store = new ScriptedStore(journal);
-  private final OrdinalClient client = OrdinalClient.connect(List.of(store.address()));
+  private final OrdinalClient client = Patient.connect(List.of(store.address()));
 
   @BeforeEach
   void putAllButTheLast() {
