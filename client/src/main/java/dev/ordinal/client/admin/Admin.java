@@ -1,11 +1,13 @@
 package dev.ordinal.client.admin;
 
 import dev.ordinal.client.JournalRecord;
+import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import java.time.Duration;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The calls for those who operate a store. {@link OrdinalClient#admin} returns it. Its methods
@@ -29,6 +31,16 @@ public interface Admin {
 
   /** Lists and describes leases. */
   LeaseDirectory leases();
+
+  /**
+   * Lists the placers' calls that wait, of all clients, in the order in which they get capacity.
+   *
+   * @param prefix of the key of a call's first task; null for all calls. The caller needs the right
+   *     {@code read} on it
+   * @param limit the most calls to list
+   * @throws IllegalArgumentException if the limit is not from 1 to {@link WaitingCalls#LIMIT_MAX}
+   */
+  WaitingCalls waitingCalls(@Nullable Key prefix, int limit);
 
   /**
    * Passes each record of {@code range} to {@code reader}, in order, and returns after the last

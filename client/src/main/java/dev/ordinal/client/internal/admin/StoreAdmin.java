@@ -12,6 +12,7 @@ import dev.ordinal.client.admin.LeaseDirectory;
 import dev.ordinal.client.admin.Membership;
 import dev.ordinal.client.admin.ReplicaStatus;
 import dev.ordinal.client.admin.Retention;
+import dev.ordinal.client.admin.WaitingCalls;
 import dev.ordinal.client.internal.call.Address;
 import dev.ordinal.client.internal.call.Calls;
 import dev.ordinal.client.internal.call.Replicas;
@@ -22,6 +23,7 @@ import dev.ordinal.proto.store.v1.StoreGrpc;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Implements {@link Admin}. */
 public final class StoreAdmin implements Admin {
@@ -74,6 +76,11 @@ public final class StoreAdmin implements Admin {
   @Override
   public LeaseDirectory leases() {
     return new StoreLeaseDirectory(calls);
+  }
+
+  @Override
+  public WaitingCalls waitingCalls(@Nullable Key prefix, int limit) {
+    return WaitingList.ask(calls, prefix, limit);
   }
 
   @Override
