@@ -86,6 +86,11 @@ public final class RpcStatus {
     return status.getCode() == Status.Code.PERMISSION_DENIED;
   }
 
+  /** Whether the server does not know the call. */
+  public boolean isUnimplemented() {
+    return status.getCode() == Status.Code.UNIMPLEMENTED;
+  }
+
   /** Whether a replica of another store has refused the call at its start. */
   public boolean isWrongStore() {
     return reason().equals("WRONG_STORE");
@@ -209,7 +214,7 @@ public final class RpcStatus {
   }
 
   public String text(String address) {
-    if (status.getCode() == Status.Code.UNIMPLEMENTED) {
+    if (isUnimplemented()) {
       return ("%s does not know this call: it is a replica of an older version, a replica's port"
               + " for peers, or another program; name a replica's port for clients")
           .formatted(address.isEmpty() ? "the server" : address);

@@ -184,7 +184,7 @@ public final class OperationCodec {
     }
   }
 
-  private static void writeDemands(WireWriter out, int field, List<Demand> demands) {
+  public static void writeDemands(WireWriter out, int field, List<Demand> demands) {
     for (Demand demand : demands) {
       int begun = out.begin(field);
       out.string(AMOUNTS_FIELD_NUMBER, demand.amounts().toString());

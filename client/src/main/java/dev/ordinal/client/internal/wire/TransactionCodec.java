@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * placement would need a dozen. Fields with default values are left out.
  */
 public final class TransactionCodec {
-  private final WireWriter out = new WireWriter();
+  private final WireWriter out;
 
   /** The parts of a transaction outside its groups. */
   public record Header(
@@ -58,10 +58,12 @@ public final class TransactionCodec {
     }
   }
 
-  private TransactionCodec() {}
+  private TransactionCodec(WireWriter out) {
+    this.out = out;
+  }
 
   public static ByteString encode(Header header, List<Group> groups) {
-    TransactionCodec codec = new TransactionCodec();
+    TransactionCodec codec = new TransactionCodec(new WireWriter());
     codec.write(header);
     groups.forEach(codec::write);
     header.labels().forEach(codec::writeLabel);
@@ -71,10 +73,15 @@ public final class TransactionCodec {
   /** Encodes a conditional transaction. */
   public static ByteString encode(
       Map<String, String> labels, List<dev.ordinal.proto.store.v1.Step> steps) {
-    TransactionCodec codec = new TransactionCodec();
+    TransactionCodec codec = new TransactionCodec(new WireWriter());
     labels.forEach(codec::writeLabel);
     steps.forEach(step -> codec.out.bytes(STEPS_FIELD_NUMBER, step.toByteString()));
     return codec.out.finish();
+  }
+
+  /** Writes an alternative as a field of another message than a group. */
+  public static void writeAlternative(WireWriter out, int field, Alternative alternative) {
+    new TransactionCodec(out).write(field, alternative);
   }
 
   private void write(Header header) {
@@ -107,7 +114,7 @@ public final class TransactionCodec {
       write(dev.ordinal.proto.store.v1.Group.GUARDS_FIELD_NUMBER, guard);
     }
     for (Alternative alternative : group.alternatives()) {
-      write(alternative);
+      write(ALTERNATIVES_FIELD_NUMBER, alternative);
     }
     out.end(begun);
   }
@@ -133,8 +140,8 @@ public final class TransactionCodec {
     out.end(begun);
   }
 
-  private void write(Alternative alternative) {
-    int begun = out.begin(ALTERNATIVES_FIELD_NUMBER);
+  private void write(int field, Alternative alternative) {
+    int begun = out.begin(field);
     for (Guard guard : alternative.guards()) {
       write(dev.ordinal.proto.store.v1.Alternative.GUARDS_FIELD_NUMBER, guard);
     }

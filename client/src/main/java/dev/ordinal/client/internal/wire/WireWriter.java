@@ -30,8 +30,8 @@ public final class WireWriter {
     size = varint(size, value);
   }
 
-  /** A field of the type {@code sint64}. */
-  void signed(int field, long value) {
+  /** A field of the type {@code sint32} or {@code sint64}. */
+  public void signed(int field, long value) {
     unsigned(field, CodedOutputStream.encodeZigZag64(value));
   }
 
@@ -46,11 +46,11 @@ public final class WireWriter {
     }
   }
 
-  void string(int field, String value) {
+  public void string(int field, String value) {
     bytes(field, value.getBytes(StandardCharsets.UTF_8));
   }
 
-  void key(int field, Key key) {
+  public void key(int field, Key key) {
     bytes(field, Internals.array(key));
   }
 
@@ -61,7 +61,7 @@ public final class WireWriter {
     size += value.length;
   }
 
-  void bytes(int field, ByteString value) {
+  public void bytes(int field, ByteString value) {
     header(field, value.size());
     reserve(value.size());
     value.copyTo(buffer, size);
@@ -75,12 +75,12 @@ public final class WireWriter {
   }
 
   /** Begins a nested message. Pass the result to {@link #end}. */
-  int begin(int field) {
+  public int begin(int field) {
     header(field, 0);
     return size;
   }
 
-  void end(int begun) {
+  public void end(int begun) {
     int length = size - begun;
     int shift = CodedOutputStream.computeUInt32SizeNoTag(length) - 1;
     if (shift > 0) {
