@@ -7,21 +7,24 @@ import org.jspecify.annotations.Nullable;
 /** How a {@link Placer} waits for capacity. Immutable. */
 public final class PlacementWait {
   /** A task that does not fit now is not placed. */
-  public static final PlacementWait NONE = new PlacementWait(Duration.ZERO, null);
+  public static final PlacementWait NONE = new PlacementWait(Duration.ZERO, null, 0);
 
   private static final Duration TIME_MAX = Duration.ofDays(366);
 
   private final Duration time;
   private final @Nullable Key reservations;
+  private final int priority;
 
-  private PlacementWait(Duration time, @Nullable Key reservations) {
+  private PlacementWait(Duration time, @Nullable Key reservations, int priority) {
     this.time = time;
     this.reservations = reservations;
+    this.priority = priority;
   }
 
   /**
-   * Waits until the task fits, for at most {@code time}. Smaller tasks may overtake it, unless it
-   * is {@link #reserving}.
+   * Waits until the task fits, for at most {@code time}. The calls of all clients get capacity by
+   * {@link #priority(int)}, and then by arrival. Smaller tasks may overtake it, unless it is {@link
+   * #reserving}.
    *
    * @throws IllegalArgumentException if the time is not positive, or is over a year
    */
@@ -29,17 +32,16 @@ public final class PlacementWait {
     if (time.isNegative() || time.isZero() || time.compareTo(TIME_MAX) > 0) {
       throw new IllegalArgumentException("a wait must be above 0 and at most a year, was " + time);
     }
-    return new PlacementWait(time, null);
+    return new PlacementWait(time, null, 0);
   }
 
   /**
-   * A copy that reserves the machines that are closest to fitting, so that no scheduler can
-   * overtake the task there. It still takes other machines if they become free first. While all
-   * suitable machines are reserved, it waits for its turn.
+   * A copy that reserves what the call lacks: machines, devices, names and quotas. No other
+   * scheduler can overtake it there, and no call but one of a higher priority. It still takes other
+   * machines if they become free first, and the reservation moves if it gains nothing.
    *
-   * <p>The reservation is a row whose key is {@code prefix} followed by the task's key. It also
-   * holds the task's further demands, which must be free, such as a quota or a port. It ends about
-   * 10 s after the death of this program.
+   * <p>The reservation is a row whose key is {@code prefix} followed by the task's key. It ends
+   * with the call, or with this program.
    *
    * @throws IllegalStateException if this is {@link #NONE}
    */
@@ -47,7 +49,20 @@ public final class PlacementWait {
     if (time.isZero()) {
       throw new IllegalStateException("a reservation needs time; start with PlacementWait.upTo");
     }
-    return new PlacementWait(time, prefix);
+    return new PlacementWait(time, prefix, priority);
+  }
+
+  /**
+   * A copy with this priority; the default is 0. A call of a higher priority gets capacity first,
+   * and takes what calls of a lower one have reserved. It does not stop running tasks.
+   */
+  public PlacementWait priority(int priority) {
+    return new PlacementWait(time, reservations, priority);
+  }
+
+  /** The priority of the call. */
+  public int priority() {
+    return priority;
   }
 
   /** The longest wait. */
@@ -62,6 +77,7 @@ public final class PlacementWait {
 
   @Override
   public String toString() {
-    return "PlacementWait[time=" + time + ", reservations=" + reservations + "]";
+    return "PlacementWait[time=%s, reservations=%s, priority=%s]"
+        .formatted(time, reservations, priority);
   }
 }

@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Places tasks on <em>machines</em>, the pools that it watches. It chooses candidates, commits, and
- * tries again if another scheduler was faster. Concurrent calls share transactions. Thread-safe.
+ * Places tasks on <em>machines</em>, the pools under its prefixes. The store's leader chooses the
+ * machines, and the calls of all clients share its transactions and its queue. A call takes effect
+ * once, and keeps its turn when the leader changes. Thread-safe.
  *
  * <pre>{@code
  * try (Placer placer = client.placer(List.of(Key.of("node/")))) {
@@ -14,24 +15,32 @@ import java.util.concurrent.CompletableFuture;
  * }
  * }</pre>
  *
- * <p><b>Failures.</b> A future fails with {@link OrdinalException} if the watch is refused or has
- * an outage, or if {@link #PENDING_MAX} calls are pending. It fails with {@link
- * NotCommittedException} if the store does not accept the transaction, or its outcome is unknown.
- * It is safe to repeat the call, because a task is placed only if its row does not exist.
+ * <p><b>Failures.</b> A future fails with {@link OrdinalException} if the call is invalid, the
+ * caller lacks a right, the store is overloaded, or {@link #PENDING_MAX} calls are pending. It also
+ * fails if its wait is over, and no leader has answered for the client's {@link
+ * ClientBuilder#commitTimeout}. If the task may have been placed, the failure is a {@link
+ * NotCommittedException} with an unknown outcome. It is safe to repeat the call, because a task is
+ * placed only if its key does not exist.
  *
  * <p><b>Cancelling</b> a future, or timing it out, withdraws the call and its reservation. If the
- * task was being placed at that moment, the placer deletes its row again, unless it has {@linkplain
+ * task was being placed at that moment, its row is deleted again, unless it has {@linkplain
  * PlacementRequest#writing further writes}.
  *
- * <p><b>Threads.</b> The placer's own thread runs the functions of requests, and completes the
- * futures. While a dependent action runs there, no task is placed.
+ * <p><b>Threads.</b> Futures complete on the client's event loop, as those of {@link
+ * OrdinalClient#commitAsync} do. Code that is chained to them may place further tasks, but must not
+ * block. The functions of requests run on a thread of the placer, which also fails their futures
+ * if they throw.
  *
- * <p>It needs the rights {@code subscribe} and {@code allocate} on the machines, and {@code read}
- * and {@code write} on the rows of tasks and reservations.
+ * <p><b>Rights.</b> It needs {@code allocate} on the machines, on other pools and names, and on the
+ * fixed beginning of each template, and {@code write} on the rows of tasks and reservations. A
+ * request with a function also needs {@code subscribe} on the machines.
  */
 public interface Placer extends AutoCloseable {
   /** The most calls that may be pending. */
   int PENDING_MAX = 1 << 16;
+
+  /** The most tasks of a gang. */
+  int GANG_MAX = 1024;
 
   /** Places a task if it fits now. */
   default CompletableFuture<PlacementResult> place(PlacementRequest task) {
@@ -44,18 +53,25 @@ public interface Placer extends AutoCloseable {
   }
 
   /**
-   * Places all of {@code tasks} in one transaction, or none. It chooses their machines in the order
-   * of the list, by their rankings or else as tightly as it can. It does not try every combination,
-   * so list the largest tasks first.
+   * Places all of {@code tasks} in one transaction, or none. It does not try every combination of
+   * machines for unequal tasks, so list the largest first.
    *
-   * @throws IllegalArgumentException if there is no task, or two have the same key
+   * @throws IllegalArgumentException if there is no task or more than {@link #GANG_MAX}, or two
+   *     have the same key
    */
   CompletableFuture<PlacementResult> placeGang(List<PlacementRequest> tasks, PlacementWait wait);
+
+  /** As {@link #placeGang(List, PlacementWait)}, and keeps the tasks together or apart. */
+  CompletableFuture<PlacementResult> placeGang(
+      List<PlacementRequest> tasks, Affinity affinity, PlacementWait wait);
 
   /** The number of calls that have no result yet. */
   int pending();
 
-  /** Withdraws all pending calls, and fails their futures. Tasks that were placed stay. */
+  /**
+   * Withdraws all pending calls, fails their futures, and waits briefly until the store has
+   * confirmed that. Tasks whose futures have a result stay.
+   */
   @Override
   void close();
 }

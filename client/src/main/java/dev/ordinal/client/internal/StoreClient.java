@@ -48,7 +48,7 @@ import dev.ordinal.client.internal.loop.Transport;
 import dev.ordinal.client.internal.mirror.LocalMirror;
 import dev.ordinal.client.internal.mirror.MirrorScope;
 import dev.ordinal.client.internal.mirror.MirrorState;
-import dev.ordinal.client.internal.placer.LocalPlacer;
+import dev.ordinal.client.internal.placer.RemotePlacer;
 import dev.ordinal.client.internal.read.ContendedKeys;
 import dev.ordinal.client.internal.read.RetryLoops;
 import dev.ordinal.client.internal.read.RowPages;
@@ -117,6 +117,7 @@ public final class StoreClient implements OrdinalClient {
   private final AtomicBoolean closed = new AtomicBoolean();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private final Set<Feed.Follower> followers = new CopyOnWriteArraySet<>();
+  private final Set<RemotePlacer> placers = new CopyOnWriteArraySet<>();
 
   public StoreClient(ClientSettings settings, Transport transport) {
     this.settings = settings;
@@ -309,7 +310,13 @@ public final class StoreClient implements OrdinalClient {
 
   @Override
   public Placer placer(List<Key> prefixes) {
-    return LocalPlacer.start(this, watchPools(prefixes));
+    RemotePlacer placer = new RemotePlacer(this, loop, replicas, prefixes, placers::remove);
+    placers.add(placer);
+    if (closed.get()) {
+      placer.end();
+      throw calls.closed();
+    }
+    return placer;
   }
 
   @Override
@@ -438,7 +445,11 @@ public final class StoreClient implements OrdinalClient {
       calls.close(loop::run);
       followers.forEach(Feed.Follower::close);
       locks.close();
-      var _ = committer.close().whenComplete((nothing, failure) -> loop.run(this::end));
+      Stream<CompletableFuture<Void>> parts =
+          Stream.concat(placers.stream().map(RemotePlacer::shutDown), Stream.of(committer.close()));
+      var _ =
+          CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
+              .whenComplete((nothing, failure) -> loop.run(this::end));
     }
     if (loop.inLoop()) {
       return;
@@ -457,6 +468,7 @@ public final class StoreClient implements OrdinalClient {
 
   private void end() {
     try {
+      placers.forEach(RemotePlacer::end);
       committer.end();
       own.close(loop::run);
       leases.close();

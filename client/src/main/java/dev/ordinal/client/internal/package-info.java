@@ -5,9 +5,9 @@
  * <ul>
  *   <li>{@code wire} and {@code loop}: encodings, and the one thread that does all I/O;
  *   <li>{@code call}: finds the replica for a call, and retries it;
- *   <li>{@code commit}, {@code read}, {@code feed} and {@code lease}: the four kinds of traffic;
- *   <li>{@code mirror}, {@code watch}, {@code transact}, {@code placer} and {@code admin}: what is
- *       built on them.
+ *   <li>{@code commit}, {@code read}, {@code feed}, {@code lease} and {@code placer}: the kinds of
+ *       traffic;
+ *   <li>{@code mirror}, {@code watch}, {@code transact} and {@code admin}: what is built on them.
  * </ul>
  */
 @Internal

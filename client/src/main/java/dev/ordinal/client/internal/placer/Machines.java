@@ -1,160 +1,138 @@
 package dev.ordinal.client.internal.placer;
 
+import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Key;
-import dev.ordinal.client.OrderId;
-import dev.ordinal.client.Placer;
 import dev.ordinal.client.Pool;
 import dev.ordinal.client.PoolWatch;
 import dev.ordinal.client.internal.wire.PoolState;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleBiFunction;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The machines of a {@link Placer}: the pools of a view, plus the machines' shares and the names
- * that the next transaction is planned to take. It has no threads and does no I/O.
- */
+/** The machines of a view, charged with the ranked tasks that it does not show yet. */
 final class Machines {
+  private static final int PREFERRED_MAX = 16;
+
+  private record Charge(PlacementCall call, Key machine, Amounts size) {}
+
+  private final RandomGenerator random;
   private final List<Key> keys = new ArrayList<>();
-  private final List<PoolState> pools = new ArrayList<>();
-  private final Map<Key, Integer> positions = new HashMap<>();
-  private final Set<Key> plannedNames = new HashSet<>();
+  private final Map<Key, PoolState> shown = new HashMap<>();
+  private final List<Charge> charges = new ArrayList<>();
 
-  /** Undoes what is planned, from the last entry to the first. */
-  private final List<Runnable> undo = new ArrayList<>();
+  /** The machines that have charges, with those. */
+  private final Map<Key, PoolState> charged = new HashMap<>();
 
-  private Set<Key> improved = new LinkedHashSet<>();
-  private PoolWatch.View view;
+  private PoolWatch.@Nullable View view;
 
-  Machines(PoolWatch.View view) {
-    this.view = view;
-    load();
+  Machines(RandomGenerator random) {
+    this.random = random;
   }
 
-  private void load() {
-    keys.clear();
-    pools.clear();
-    positions.clear();
-    view.pools()
-        .forEach((key, pool) -> {
-          if (isMachine(pool)) {
-            positions.put(key, keys.size());
-            keys.add(key);
-            pools.add((PoolState) pool);
-          }
-        });
-  }
-
-  private static boolean isMachine(@Nullable Pool pool) {
-    return pool != null && !pool.isName();
-  }
-
-  /** Forgets what is planned, and continues from {@code next}. */
-  void follow(PoolWatch.View next) {
-    forgetPlansAfter(0);
-    boolean hasOtherKeys = false;
-    for (PoolWatch.Change change :
-        next.equals(view) ? List.<PoolWatch.Change>of() : next.changesSince(view)) {
-      hasOtherKeys |= isMachine(change.before()) != isMachine(change.after());
-      apply(change.key(), change.after());
+  /** Continues from {@code next}. Returns the machines that are new. */
+  List<Key> follow(PoolWatch.View next) {
+    List<Key> added = new ArrayList<>();
+    int countBefore = shown.size();
+    if (view == null) {
+      next.pools().forEach((key, pool) -> show(key, pool, added));
+    } else if (!next.equals(view)) {
+      next.changesSince(view).forEach(change -> show(change.key(), change.after(), added));
     }
     view = next;
-    if (hasOtherKeys) {
-      load();
+    keys.addAll(added);
+    if (shown.size() < countBefore + added.size()) {
+      keys.removeIf(key -> !has(key));
+    }
+    charges.removeIf(charge -> !charge.call().takesCapacityAfter(next.order()));
+    charged.clear();
+    charges.forEach(this::apply);
+    return added;
+  }
+
+  private void show(Key key, @Nullable Pool pool, List<Key> added) {
+    if (pool == null || pool.isName()) {
+      shown.remove(key);
+    } else if (shown.put(key, (PoolState) pool) == null) {
+      added.add(key);
     }
   }
 
-  private void apply(Key key, @Nullable Pool after) {
-    if (after == null || after.isName()) {
-      improved.remove(key);
-      return;
-    }
-    PoolState next = (PoolState) after;
-    Integer position = positions.get(key);
-    if (position == null || next.hasImprovedOn(pools.set(position, next))) {
-      improved.add(key);
+  private void apply(Charge charge) {
+    if (has(charge.machine())) {
+      charged.put(charge.machine(), pool(charge.machine()).plus(charge.size()));
     }
   }
 
-  /** The order ID of its view. */
-  OrderId order() {
-    return view.order();
+  boolean has(Key machine) {
+    return shown.containsKey(machine);
   }
 
-  int size() {
-    return keys.size();
+  private PoolState pool(Key machine) {
+    PoolState pool = charged.get(machine);
+    return pool == null ? Objects.requireNonNull(shown.get(machine)) : pool;
   }
 
-  Key key(int position) {
-    return keys.get(position);
-  }
-
-  PoolState pool(int position) {
-    return pools.get(position);
-  }
-
-  @Nullable Pool find(Key key) {
-    Integer position = positions.get(key);
-    return position == null ? null : pools.get(position);
-  }
-
-  /** For a message: how many machines are closed or reserved. Empty if none is. */
-  String unusable() {
-    long closed = pools.stream().filter(Pool::isClosed).count();
-    long reserved = pools.stream().filter(Pool::isReserved).count();
-    return closed + reserved == 0
-        ? ""
-        : " (machines: %d, closed: %d, reserved: %d)".formatted(size(), closed, reserved);
-  }
-
-  /** Returns and forgets the machines on which a waiting task may have got a chance. */
-  Set<Key> takeImproved() {
-    Set<Key> taken = improved;
-    improved = new LinkedHashSet<>();
-    return taken;
-  }
-
-  /** Makes {@link #takeImproved} return {@code machine} again. */
-  void reconsider(Key machine) {
-    improved.add(machine);
-  }
-
-  /** Plans that a machine becomes {@code next}. */
-  void plan(int position, PoolState next) {
-    PoolState before = pools.set(position, next);
-    undo.add(() -> pools.set(position, before));
-  }
-
-  void planEndOfReservation(Key machine) {
-    int position = Objects.requireNonNull(positions.get(machine));
-    plan(position, pool(position).withoutReservation());
-  }
-
-  void planName(Key name) {
-    if (plannedNames.add(name)) {
-      undo.add(() -> plannedNames.remove(name));
+  /** Runs the functions of {@code task}, and charges it to the machine that it prefers. */
+  Choice choose(PlacementCall call, Task task) {
+    MachineList allowed =
+        task.filter() == null ? task.machines() : MachineList.of(allowedAmong(keys, task));
+    if (task.ranking() == null) {
+      return new Choice(allowed, List.of());
     }
+    List<Key> preferred = best(allowed == null ? keys : allowed.keys(), task, task.ranking());
+    if (!preferred.isEmpty()) {
+      charges.add(new Charge(call, preferred.getFirst(), task.size()));
+      apply(charges.getLast());
+    }
+    return new Choice(allowed, preferred);
   }
 
-  boolean isPlanned(Key name) {
-    return plannedNames.contains(name);
+  /** The candidates that pass the task's filter and are named, if any are. None without a filter. */
+  static List<Key> allowedAmong(List<Key> candidates, Task task) {
+    Predicate<Key> filter = task.filter();
+    if (filter == null) {
+      return List.of();
+    }
+    List<Key> allowed = new ArrayList<>(candidates);
+    if (task.machines() != null) {
+      allowed.retainAll(Set.copyOf(task.machines().keys()));
+    }
+    allowed.removeIf(filter.negate());
+    return allowed;
   }
 
-  /** How many changes are planned. */
-  int plans() {
-    return undo.size();
+  /** It begins at a random candidate, which decides among equal ranks. */
+  private List<Key> best(List<Key> candidates, Task task, ToDoubleBiFunction<Key, Pool> ranking) {
+    List<Key> best = new ArrayList<>(PREFERRED_MAX + 1);
+    double[] ranks = new double[PREFERRED_MAX + 1];
+    int count = candidates.size();
+    int first = count == 0 ? 0 : random.nextInt(count);
+    for (int i = 0; i < count; i++) {
+      Key machine = candidates.get((first + i) % count);
+      PoolState pool = has(machine) ? pool(machine) : null;
+      if (pool != null && pool.fits(task.size())) {
+        insert(machine, ranking.applyAsDouble(machine, pool), best, ranks);
+      }
+    }
+    return List.copyOf(best);
   }
 
-  /** Keeps only the first {@code count} of its {@link #plans}. */
-  void forgetPlansAfter(int count) {
-    while (undo.size() > count) {
-      undo.remove(undo.size() - 1).run();
+  private static void insert(Key machine, double rank, List<Key> best, double[] ranks) {
+    int at = best.size();
+    for (; at > 0 && Double.compare(rank, ranks[at - 1]) < 0; at--) {
+      ranks[at] = ranks[at - 1];
+    }
+    ranks[at] = rank;
+    best.add(at, machine);
+    if (best.size() > PREFERRED_MAX) {
+      best.removeLast();
     }
   }
 }

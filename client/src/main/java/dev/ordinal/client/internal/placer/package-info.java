@@ -1,6 +1,7 @@
 /**
- * Chooses machines for tasks from a watch, commits the choices in batches, and waits or reserves
- * where nothing fits.
+ * The client's side of the placer, which the leader hosts. {@code RemotePlacer} takes calls, and
+ * {@code CallSender} carries them to the leader, over one stream after another. Requests with
+ * functions pass {@code FunctionLayer} first, which turns them into data.
  */
 @Internal
 @NullMarked

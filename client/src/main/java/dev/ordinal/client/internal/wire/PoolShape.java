@@ -73,11 +73,6 @@ public final class PoolShape {
     return isReserved() ? amounts(reserved) : Amounts.NONE;
   }
 
-  /** Takes over an amount for each dimension. */
-  PoolShape withReserved(long[] byDimension) {
-    return new PoolShape(names, capacities, byDimension, state);
-  }
-
   State state() {
     return state;
   }

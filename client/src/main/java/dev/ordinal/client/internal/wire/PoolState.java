@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
-/** Implements {@link Pool} by arrays, and computes the pools that a placer plans. */
+/** Implements {@link Pool} by arrays. */
 public final class PoolState implements Pool {
   private final PoolShape shape;
 
@@ -108,31 +108,8 @@ public final class PoolState implements Pool {
     return new PoolState(shape, sum, allocations + 1);
   }
 
-  /** As {@link #plus}, for a reservation. */
-  public PoolState reserving(Amounts amounts) {
-    long[] sum = new long[used.length];
-    Arrays.setAll(sum, i -> shape.reserved(i) + amounts.get(shape.name(i)));
-    return new PoolState(shape.withReserved(sum), used, allocations).plus(amounts);
-  }
-
-  /** The pool as it would be if its reservation had ended. Its count of allocations stays. */
-  public PoolState withoutReservation() {
-    long[] rest = new long[used.length];
-    Arrays.setAll(rest, i -> used[i] - shape.reserved(i));
-    return new PoolState(shape.withReserved(PoolShape.UNRESERVED), rest, allocations);
-  }
-
   private static long saturatedSum(long one, long other) {
     return one + Math.min(other, Long.MAX_VALUE - one);
-  }
-
-  /** Whether something may fit, or be reserved, that could not in {@code earlier}. */
-  public boolean hasImprovedOn(PoolState earlier) {
-    boolean hasImproved = !shape.equals(earlier.shape);
-    for (int i = 0; !hasImproved && i < used.length; i++) {
-      hasImproved = used[i] < earlier.used[i];
-    }
-    return hasImproved;
   }
 
   @Override
