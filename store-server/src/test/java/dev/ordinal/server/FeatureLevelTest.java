@@ -71,9 +71,16 @@ class FeatureLevelTest {
       var named = List.of(AccessChanges.grant("agents", Right.WRITE, "run/{identity}/"));
       assertThatThrownBy(() -> AccessChanges.add(store.channel(store.awaitLeader()), named))
           .hasMessageContaining("needs feature level 0.10");
+      await()
+          .untilAsserted(() ->
+              assertThatThrownBy(() -> labels(store, store.awaitLeader()))
+                  .hasMessageContainingAll("FAILED_PRECONDITION", "needs version 0.10", "[3]"));
+      assertThatThrownBy(() -> labels(store, 3 - store.awaitLeader()))
+          .hasMessageContaining("not the leader");
       store.start(3);
       await().until(() -> head(store, 3).settings().level() == FeatureLevel.NEWEST);
       assertThat(head(store, 3).order()).isEqualTo(leader.order());
+      await().ignoreExceptions().until(() -> labels(store, store.awaitLeader()));
     }
   }
 
@@ -91,6 +98,11 @@ class FeatureLevelTest {
     var transaction =
         transaction(
             Requests.createPool("pool", "cpu=4"), Requests.allocate("task", "cpu=3", "pool"));
+    return store.stub(node).commit(commit(transaction)).hasCommitted();
+  }
+
+  private static boolean labels(TestCluster store, int node) {
+    var transaction = transaction(Requests.labelPool("pool", "zone", "a"));
     return store.stub(node).commit(commit(transaction)).hasCommitted();
   }
 

@@ -22,6 +22,7 @@ import dev.ordinal.proto.store.v1.CreatePool;
 import dev.ordinal.proto.store.v1.Delete;
 import dev.ordinal.proto.store.v1.DeleteHolders;
 import dev.ordinal.proto.store.v1.DeleteRange;
+import dev.ordinal.proto.store.v1.LabelPool;
 import dev.ordinal.proto.store.v1.Put;
 import dev.ordinal.proto.store.v1.Reallocate;
 import dev.ordinal.proto.store.v1.SetBounds;
@@ -161,6 +162,7 @@ public final class CommandEncoder {
           on(key, false)
               .setSetCapacity(
                   SetCapacity.newBuilder().setDimension(dimension).setCapacity(capacity));
+      case Operation.LabelPool label -> on(label.key(), false).setLabelPool(labelPool(label));
       case Operation.UpdateValue(Key key, var value, boolean blind) ->
           on(key, blind)
               .setUpdateValue(
@@ -239,6 +241,17 @@ public final class CommandEncoder {
       message.setCapacity(change.capacity().toString());
     }
     return change.closed() == null ? message : message.setClosed(change.closed());
+  }
+
+  private static LabelPool.Builder labelPool(Operation.LabelPool operation) {
+    LabelPool.Builder message = LabelPool.newBuilder();
+    for (Operation.LabelPool.Change change : operation.changes()) {
+      var label = message.addLabelsBuilder().setName(change.name());
+      if (change.value() != null) {
+        label.setValue(change.value());
+      }
+    }
+    return message;
   }
 
   static ByteString end(KeyRange range) {

@@ -18,7 +18,8 @@ enum Element {
   STEP("steps", Limits.STANDARD.operationsMax()),
   CONDITION("conditions", Limits.STANDARD.partsMax()),
   DEMAND("demands", Limits.CANDIDATES_MAX),
-  CANDIDATE("candidates", Limits.CANDIDATES_MAX);
+  CANDIDATE("candidates", Limits.CANDIDATES_MAX),
+  POOL_LABEL("labels of pools", Limits.POOL_LABEL_CHANGES_MAX);
 
   static final int KINDS = values().length;
 

@@ -19,7 +19,7 @@ public enum PoolProblem {
   LEASE_FULL,
   /** The transaction would write too many bytes of pools and allocations. */
   TOO_MANY_CHANGES,
-  /** The pool would have too many dimensions or bytes, or a use would overflow. */
+  /** The pool would have too many dimensions, labels or bytes, or a use would overflow. */
   TOO_LARGE,
   /** With those that it keeps, a row would have too many allocations. */
   ROW_FULL,

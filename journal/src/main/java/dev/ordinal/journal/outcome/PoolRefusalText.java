@@ -1,6 +1,7 @@
 package dev.ordinal.journal.outcome;
 
 import dev.ordinal.journal.pool.Amounts;
+import dev.ordinal.journal.pool.PoolLabels;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Limits;
 import java.util.List;
@@ -47,8 +48,10 @@ final class PoolRefusalText {
               .formatted(present, key);
       case TOO_LARGE ->
           dimension.isEmpty()
-              ? "%s would exceed %s dimensions, or %s bytes of key and capacity; split the pool"
-                  .formatted(key, Amounts.DIMENSIONS_MAX, Limits.POOL_BYTES_MAX)
+              ? ("%s would exceed %s dimensions, %s labels, or %s bytes of key, capacity and labels;"
+                      + " split the pool, or remove labels")
+                  .formatted(
+                      key, Amounts.DIMENSIONS_MAX, PoolLabels.COUNT_MAX, Limits.POOL_BYTES_MAX)
               : "%s would use 2^63 or more of %s; use a larger unit".formatted(key, dimension);
       case ROW_FULL ->
           "%s would have more than %s allocations, with those that it keeps; free some first"

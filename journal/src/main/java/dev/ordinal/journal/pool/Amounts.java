@@ -98,9 +98,7 @@ public final class Amounts {
 
   /** Throws {@link IllegalArgumentException} unless a dimension may have this name. */
   public static void requireName(String name) {
-    if (name.isEmpty()
-        || name.length() > NAME_BYTES_MAX
-        || !name.chars().allMatch(Terms::isInName)) {
+    if (!Terms.isName(name)) {
       throw new IllegalArgumentException(
           "the name of a dimension must have 1 to 63 ASCII letters, digits or ._/-");
     }

@@ -42,7 +42,7 @@ final class PoolText {
         length += digits(used[i]) + TRUE_CAPACITY.length() + capacity.name(i).length() + 1;
       }
     }
-    return length + (used.length > 0 ? 1 : 0) + status.text().length();
+    return length + (used.length > 0 ? 1 : 0) + status.text().length;
   }
 
   static PoolText of(ResourcePool pool) {
@@ -58,7 +58,7 @@ final class PoolText {
         rest.append(TRUE_CAPACITY).append(pool.name(i)).append(':').append(pool.capacity(i));
       }
     }
-    rest.append(pool.status().text());
+    rest.append(new String(pool.status().text(), US_ASCII));
     ResourcePool full =
         ResourcePool.of(Amounts.of(shown), pool.used(), pool.allocations(), PoolStatus.OPEN);
     return new PoolText((full.toString() + rest).getBytes(US_ASCII));
@@ -83,7 +83,7 @@ final class PoolText {
     at = put(COUNT, 0, COUNT.length, text, at);
     at = put(pool.allocations(), text, at);
     if (at < text.length) {
-      put(pool.status().text().getBytes(US_ASCII), 0, text.length - at, text, at);
+      put(pool.status().text(), 0, text.length - at, text, at);
     }
     return new PoolText(text);
   }

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * The capacity and the use of a pool. Dimensions are ascending by name, and each has a capacity or
  * a use. The use includes a reservation. Immutable.
  *
- * <p>All versions of a pool share its capacity, with the names, until that is changed. So an
- * allocation copies only a few numbers. The {@linkplain PoolText text} is made when it is first
- * needed, which it is only for the last version that a transaction writes.
+ * <p>All versions of a pool share its capacity, with the names, and its labels, until they are
+ * changed. So an allocation copies only a few numbers. The {@linkplain PoolText text} is made when
+ * it is first needed, which it is only for the last version that a transaction writes.
  */
 public final class ResourcePool {
   /** An exclusive name that a row holds. */
@@ -154,6 +154,10 @@ public final class ResourcePool {
     return status;
   }
 
+  public PoolLabels labels() {
+    return status.labels();
+  }
+
   /** For each dimension of {@code wanted}, the use without the reservation. */
   public long[] unreservedUse(Amounts wanted) {
     long[] use = capacity.inDimensionsOf(wanted, used);
@@ -266,6 +270,10 @@ public final class ResourcePool {
 
   public ResourcePool withClosed(boolean isClosed) {
     return new ResourcePool(capacity, used, allocations, status.withClosed(isClosed));
+  }
+
+  public ResourcePool withLabels(PoolLabels labels) {
+    return new ResourcePool(capacity, used, allocations, status.withLabels(labels));
   }
 
   /** The bytes themselves, for encoders; the caller must not change them. */

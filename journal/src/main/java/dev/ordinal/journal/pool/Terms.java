@@ -46,7 +46,16 @@ final class Terms {
     return true;
   }
 
-  static boolean isInName(int c) {
+  /** Whether a dimension may have this name. Labels have the same syntax. */
+  static boolean isName(String name) {
+    boolean isValid = !name.isEmpty() && name.length() <= Amounts.NAME_BYTES_MAX;
+    for (int i = 0; isValid && i < name.length(); i++) {
+      isValid = isInName(name.charAt(i));
+    }
+    return isValid;
+  }
+
+  private static boolean isInName(int c) {
     // The range from '-' to '9' has '.', '/' and the digits.
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '-' && c <= '9') || c == '_';
   }

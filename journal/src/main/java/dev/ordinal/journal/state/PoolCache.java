@@ -26,13 +26,16 @@ import org.jspecify.annotations.Nullable;
  * garbage collection copy all busy pools. A full cache is emptied, and fills again.
  */
 final class PoolCache {
-  /** Enough for about 40,000 machines of a few types, or for 15,000 that all differ. */
+  /** Enough for 40,000 machines of a few types, 24,000 with five labels, or 15,000 that differ. */
   static final long BYTES_MAX = 8 << 20;
 
   /** The heap of an entry, and of a capacity, without their keys, numbers and names. */
   private static final int ENTRY_BYTES = 160;
 
   private static final int CAPACITY_BYTES = 320;
+
+  /** The heap of a status with labels, without their text. */
+  private static final int LABELS_BYTES = 64;
 
   private final long bytesMax;
   private KeyNumbers keys = new KeyNumbers(0);
@@ -92,7 +95,7 @@ final class PoolCache {
   private Entry entryFor(Key key, ResourcePool pool) {
     int number = keys.find(key);
     Entry entry = number < 0 ? null : entries.get(number);
-    return entry != null && entry.capacity.equals(pool.capacity()) ? entry : added(key, pool);
+    return entry != null && entry.isFor(pool) ? entry : added(key, pool);
   }
 
   private Entry added(Key key, ResourcePool pool) {
@@ -110,6 +113,8 @@ final class PoolCache {
       entries.set(number, entry);
     }
     bytes += ENTRY_BYTES + key.length() + (long) Long.BYTES * pool.dimensions();
+    int labelBytes = pool.labels().textBytes();
+    bytes += labelBytes == 0 ? 0 : LABELS_BYTES + labelBytes;
     return entry;
   }
 
@@ -122,7 +127,7 @@ final class PoolCache {
     return capacity;
   }
 
-  /** A pool of one capacity. */
+  /** A pool with one capacity and one set of labels. */
   private static final class Entry {
     private final Amounts capacity;
     private final long[] used;
@@ -135,6 +140,10 @@ final class PoolCache {
     Entry(Amounts capacity, long[] used) {
       this.capacity = capacity;
       this.used = used;
+    }
+
+    boolean isFor(ResourcePool pool) {
+      return capacity.equals(pool.capacity()) && status.labels().equals(pool.labels());
     }
 
     void set(long newOrder, KeyAge age, ResourcePool pool) {

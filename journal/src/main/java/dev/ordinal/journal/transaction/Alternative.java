@@ -49,11 +49,21 @@ public record Alternative(List<Guard> guards, List<Operation> operations) {
       if (demands != null) {
         pools += Demand.allocationsOf(demands);
       } else if (operation instanceof Operation.ChangePool
-          || operation instanceof Operation.SetCapacity) {
+          || operation instanceof Operation.SetCapacity
+          || operation instanceof Operation.LabelPool) {
         pools++;
       }
     }
     return pools;
+  }
+
+  /** The number of the labels that it sets on pools or removes. */
+  int poolLabels() {
+    int labels = 0;
+    for (int i = 0; i < operations.size(); i++) {
+      labels += operations.get(i) instanceof Operation.LabelPool each ? each.changes().size() : 0;
+    }
+    return labels;
   }
 
   /** The number of its guards, operations and candidates. */

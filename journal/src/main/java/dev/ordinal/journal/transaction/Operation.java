@@ -1,6 +1,7 @@
 package dev.ordinal.journal.transaction;
 
 import dev.ordinal.journal.pool.Amounts;
+import dev.ordinal.journal.pool.PoolLabels;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -104,6 +105,20 @@ public sealed interface Operation extends Step {
     public SetCapacity {
       Amounts.requireName(dimension);
       Numbers.requireNatural("a capacity", capacity);
+    }
+  }
+
+  /** Sets and removes labels of a pool, in order, and keeps its others. It never conflicts. */
+  record LabelPool(Key key, List<Change> changes) implements Operation {
+    public LabelPool {
+      changes = List.copyOf(changes);
+    }
+
+    /** Sets a label, or removes it if {@code value} is null. */
+    public record Change(String name, @Nullable String value) {
+      public Change {
+        PoolLabels.require(name, value);
+      }
     }
   }
 

@@ -163,12 +163,15 @@ public record Transaction(
     return keys;
   }
 
-  /** The number of its groups, alternatives, reads and named keys. Each is a few objects. */
+  /** How many groups, alternatives, reads, keys and pool labels it has. Each is a few objects. */
   public int parts() {
     int parts = namedKeys();
     for (Group group : groups) {
       parts +=
           1 + group.alternatives().size() + group.readKeys().size() + group.readRanges().size();
+      for (int i = 0; i < group.alternatives().size(); i++) {
+        parts += group.alternatives().get(i).poolLabels();
+      }
     }
     return parts;
   }

@@ -110,7 +110,11 @@ final class ReadCheck {
           blind || reads.contain(range) ? null : changed(range, at);
       case Operation.UpdateValue(Key key, _, boolean blind) -> changedKey(key, at, blind, reads);
       case Operation.Reallocate(Key key, _, _, boolean blind) -> changedKey(key, at, blind, reads);
-      case Operation.Add _, Operation.Claim _, Operation.SetCapacity _, Operation.DeleteHolders _ ->
+      case Operation.Add _,
+          Operation.Claim _,
+          Operation.SetCapacity _,
+          Operation.LabelPool _,
+          Operation.DeleteHolders _ ->
           null;
     };
   }

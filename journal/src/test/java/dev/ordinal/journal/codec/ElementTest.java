@@ -85,6 +85,10 @@ final class ElementTest {
       case CANDIDATE ->
           Transaction.blind(
               List.of(put(List.of(new Demand(ONE, Collections.nCopies(count, KEY))))));
+      case POOL_LABEL -> {
+        var changes = Collections.nCopies(count, new Operation.LabelPool.Change("a", null));
+        yield Transaction.blind(List.of(new Operation.LabelPool(KEY, changes)));
+      }
     };
   }
 

@@ -211,6 +211,14 @@ final class MessageDecoder {
         var set = operation.getSetCapacity();
         yield new Operation.SetCapacity(key(operation), set.getDimension(), set.getCapacity());
       }
+      case LABEL_POOL ->
+          new Operation.LabelPool(
+              key(operation),
+              operation.getLabelPool().getLabelsList().stream()
+                  .map(each ->
+                      new Operation.LabelPool.Change(
+                          each.getName(), each.hasValue() ? each.getValue() : null))
+                  .toList());
       case DELETE_HOLDERS -> {
         var rows = operation.getDeleteHolders();
         yield new Operation.DeleteHolders(key(operation), range(rows.getStart(), rows.getEnd()));

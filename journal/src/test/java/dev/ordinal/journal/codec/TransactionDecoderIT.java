@@ -12,6 +12,7 @@ import dev.ordinal.journal.model.RandomCommands;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.proto.store.v1.Alternative;
 import dev.ordinal.proto.store.v1.Group;
+import dev.ordinal.proto.store.v1.Label;
 import dev.ordinal.proto.store.v1.Operation;
 import dev.ordinal.proto.store.v1.Step;
 import dev.ordinal.proto.store.v1.Transaction;
@@ -35,6 +36,7 @@ class TransactionDecoderIT {
   private static final long SEED = Long.getLong("ordinal.seed", 1);
   private static final long[] NUMBERS = {0, 1, 1, 2, 2, 3, 1000, -1, 1L << 32};
   private static final String[] AMOUNTS = {"", "cpu=1", "cpu=1 gpu=2", "gpu=02 cpu=0", "cpu=ä"};
+  private static final String[] LABELS = {"zone", "zone", "a", "a", "1/2", "b".repeat(64), "", "ä"};
 
   @Test
   @Timeout(value = 300, threadMode = SEPARATE_THREAD) // Exceptions cost less on a short stack.
@@ -62,10 +64,8 @@ class TransactionDecoderIT {
   }
 
   private static ByteString onAPool(Random random, boolean tidy) {
-    int drawn =
-        random.nextInt(Operation.ALLOCATE_FIELD_NUMBER, Operation.DELETE_HOLDERS_FIELD_NUMBER);
-    int kind =
-        drawn == Operation.BLIND_FIELD_NUMBER ? Operation.DELETE_HOLDERS_FIELD_NUMBER : drawn;
+    int drawn = random.nextInt(Operation.ALLOCATE_FIELD_NUMBER, Operation.LABEL_POOL_FIELD_NUMBER);
+    int kind = drawn == Operation.BLIND_FIELD_NUMBER ? Operation.LABEL_POOL_FIELD_NUMBER : drawn;
     Descriptor type = Operation.getDescriptor().findFieldByNumber(kind).getMessageType();
     ByteString operation =
         field(Operation.KEY_FIELD_NUMBER, ByteString.copyFromUtf8("k"))
@@ -157,6 +157,10 @@ class TransactionDecoderIT {
     if (List.of("amounts", "capacity").contains(field.getName())) {
       return value.addLengthDelimited(
           ByteString.copyFromUtf8(AMOUNTS[random.nextInt(AMOUNTS.length)]));
+    }
+    if (field.getContainingType().equals(Label.getDescriptor())) {
+      return value.addLengthDelimited(
+          ByteString.copyFromUtf8(LABELS[random.nextInt(LABELS.length)]));
     }
     return switch (field.getType()) {
       case MESSAGE -> value.addLengthDelimited(message(field.getMessageType(), random, tidy));

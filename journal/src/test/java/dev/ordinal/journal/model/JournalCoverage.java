@@ -4,6 +4,7 @@ import dev.ordinal.journal.outcome.GroupOutcome;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.outcome.PoolProblem;
 import dev.ordinal.journal.outcome.Refusal;
+import dev.ordinal.journal.pool.PoolLabels;
 import dev.ordinal.journal.record.Allocation;
 import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.JournalRecord;
@@ -83,6 +84,11 @@ public final class JournalCoverage {
     Map<Key, KeyState> before = model.state(record.order() - 1);
     boolean isExpiry = record.labels().contains(new Label("cause", "lease-ended"));
     for (Effect effect : record.effects()) {
+      if (effect.state() instanceof KeyState.Pool(var pool)
+          && pool.allocations() > 0
+          && !pool.labels().equals(PoolLabels.NONE)) {
+        seen.add("allocated in a labelled pool");
+      }
       for (Allocation had : before.getOrDefault(effect.key(), KeyState.DELETED).allocations()) {
         if (had.kind() != Allocation.Kind.ORDINARY && !effect.state().exists()) {
           seen.add(had.kind() + " ended");
@@ -123,6 +129,7 @@ public final class JournalCoverage {
             List.of(
                 "RESERVATION ended",
                 "NAME ended",
+                "allocated in a labelled pool",
                 "renewed in an overcommitted pool",
                 "freed by a time to live",
                 "freed by a lease",

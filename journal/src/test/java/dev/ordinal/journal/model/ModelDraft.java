@@ -175,6 +175,9 @@ final class ModelDraft {
       case Operation.SetCapacity(Key key, String dimension, long capacity) -> {
         return pools().setCapacity(key, dimension, capacity);
       }
+      case Operation.LabelPool(Key key, var changes) -> {
+        return pools().label(key, changes);
+      }
       case Operation.UpdateValue(Key key, Value value, _) -> {
         return perform(new Step.Update(key, value, null));
       }

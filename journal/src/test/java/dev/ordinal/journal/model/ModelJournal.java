@@ -492,7 +492,11 @@ public final class ModelJournal {
           changedKey(key, blind, group, snapshot);
       case Operation.Reallocate(Key key, _, _, boolean blind) ->
           changedKey(key, blind, group, snapshot);
-      case Operation.Add _, Operation.Claim _, Operation.SetCapacity _, Operation.DeleteHolders _ ->
+      case Operation.Add _,
+          Operation.Claim _,
+          Operation.SetCapacity _,
+          Operation.LabelPool _,
+          Operation.DeleteHolders _ ->
           null;
       case Operation.DeleteRange(KeyRange range, boolean blind) ->
           blind || group.readRanges().stream().anyMatch(read -> read.range().equals(range))

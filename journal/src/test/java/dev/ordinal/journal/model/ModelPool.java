@@ -18,9 +18,11 @@ import org.jspecify.annotations.Nullable;
  * A pool as the contract tells it. It keeps no use: that is summed from all rows whenever it is
  * needed. It reads and writes the texts itself, and shares no arithmetic with the journal.
  */
-public record ModelPool(SortedMap<String, Long> capacity, boolean closed) {
+public record ModelPool(
+    SortedMap<String, Long> capacity, SortedMap<String, String> labels, boolean closed) {
   private static final Pattern DIMENSION = Pattern.compile("(\\S+)=\\d+/(\\d+)");
-  private static final Pattern TRUE_CAPACITY = Pattern.compile("capacity:(\\S+):(\\d+)");
+  private static final Pattern TRUE_CAPACITY = Pattern.compile(" capacity:(\\S+):(\\d+)");
+  private static final Pattern LABEL = Pattern.compile(" label:(\\S+):(\\S+)");
   private static final Pattern AMOUNT = Pattern.compile("(\\S+)=(\\d+)");
 
   static final KeyState NAME =
@@ -34,7 +36,9 @@ public record ModelPool(SortedMap<String, Long> capacity, boolean closed) {
     }
     SortedMap<String, Long> capacity = read(DIMENSION, pool.toString());
     capacity.putAll(read(TRUE_CAPACITY, pool.toString()));
-    return new ModelPool(capacity, pool.toString().endsWith(" closed"));
+    SortedMap<String, String> labels = new TreeMap<>();
+    LABEL.matcher(pool.toString()).results().forEach(it -> labels.put(it.group(1), it.group(2)));
+    return new ModelPool(capacity, labels, pool.toString().endsWith(" closed"));
   }
 
   public static SortedMap<String, Long> numbers(Amounts amounts) {
@@ -88,6 +92,7 @@ public record ModelPool(SortedMap<String, Long> capacity, boolean closed) {
       exceeded.append(use > all ? " capacity:" + name + ":" + all : "");
     }
     sum(reserved).forEach((name, amount) -> exceeded.append(" reserved:" + name + ":" + amount));
+    labels.forEach((name, value) -> exceeded.append(" label:" + name + ":" + value));
     text.append("allocations=")
         .append(held.size())
         .append(exceeded)

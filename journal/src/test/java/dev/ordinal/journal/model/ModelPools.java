@@ -10,6 +10,7 @@ import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Demand;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
+import dev.ordinal.journal.transaction.Operation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +46,7 @@ final class ModelPools {
     if (!heldOf(key).isEmpty()) {
       return inUse(key);
     }
-    write(key, new ModelPool(ModelPool.numbers(capacity), false));
+    write(key, new ModelPool(ModelPool.numbers(capacity), new TreeMap<>(), false));
     return null;
   }
 
@@ -56,6 +58,7 @@ final class ModelPools {
     ModelPool next =
         new ModelPool(
             capacity == null ? pool.capacity() : ModelPool.numbers(capacity),
+            pool.labels(),
             closed == null ? pool.closed() : closed);
     SortedMap<String, Long> lowered = ModelPool.sum(heldOf(key));
     lowered
@@ -75,6 +78,22 @@ final class ModelPools {
       return new Refusal.OnPool(key, PoolProblem.MISSING);
     }
     pool.capacity().put(dimension, capacity);
+    write(key, pool);
+    return null;
+  }
+
+  @Nullable Refusal label(Key key, List<Operation.LabelPool.Change> changes) {
+    ModelPool pool = ModelPool.of(rows.get(key));
+    if (pool == null) {
+      return new Refusal.OnPool(key, PoolProblem.MISSING);
+    }
+    for (Operation.LabelPool.Change change : changes) {
+      if (change.value() == null) {
+        pool.labels().remove(change.name());
+      } else {
+        pool.labels().put(change.name(), change.value());
+      }
+    }
     write(key, pool);
     return null;
   }

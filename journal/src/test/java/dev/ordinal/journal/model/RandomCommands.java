@@ -67,7 +67,7 @@ public final class RandomCommands {
   }
 
   /**
-   * With {@code usesPools} the feature level soon rises to 0.7, and often later to 0.8 and 0.9.
+   * With {@code usesPools} the feature level soon rises to 0.7, and often later to 0.8 and beyond.
    * Otherwise it rises at most to 0.3.
    */
   public RandomCommands(RandomGenerator random, long history, boolean usesPools) {
@@ -119,6 +119,10 @@ public final class RandomCommands {
     if (pools != null && made == level09At) {
       pools.useLevel09();
       return new Command.Configure(new SettingsChange.RaiseLevel(FeatureLevel.V0_9));
+    }
+    if (pools != null && made - 5 == level09At) {
+      pools.useLabels();
+      return new Command.Configure(new SettingsChange.RaiseLevel(FeatureLevel.V0_10));
     }
     if (!repeatable.isEmpty() && random.nextDouble() < repeatRate) {
       return repeatable.get(random.nextInt(repeatable.size()));

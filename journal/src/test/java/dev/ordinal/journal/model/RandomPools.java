@@ -32,11 +32,16 @@ final class RandomPools {
   /** One name begins another, and one is also a word in the text of a pool. */
   private static final List<String> DIMENSIONS = List.of("cpu2", "allocations", "cpu");
 
+  /** Each could be mistaken for another part of a pool's text. */
+  private static final List<String> LABEL_WORDS =
+      List.of("closed", "exclusive", "capacity", "reserved", "cpu", "1", "1/2");
+
   private final RandomGenerator random;
   private final RandomGroups parts;
 
   private boolean usesLevel08;
   private boolean usesLevel09;
+  private boolean usesLabels;
 
   RandomPools(RandomGenerator random, RandomGroups parts) {
     this.random = random;
@@ -50,6 +55,10 @@ final class RandomPools {
 
   void useLevel09() {
     usesLevel09 = true;
+  }
+
+  void useLabels() {
+    usesLabels = true;
   }
 
   private boolean picksLevel09(int times) {
@@ -170,6 +179,10 @@ final class RandomPools {
 
   /** An operation that a conditional transaction may have too. */
   Operation step(boolean blind) {
+    if (usesLabels && random.nextInt(4) == 0) {
+      return new Operation.LabelPool(
+          pool(), Stream.generate(this::labelChange).limit(random.nextInt(4)).toList());
+    }
     if (picksLevel08(2)) {
       return switch (random.nextInt(4)) {
         case 0 -> new Operation.UpdateValue(parts.likelyValue(), parts.value(), blind);
@@ -187,6 +200,12 @@ final class RandomPools {
       case 4, 5 -> new Operation.Delete(parts.anyKey(), blind);
       default -> new Operation.Put(parts.anyKey(), parts.value(), blind, parts.tenure());
     };
+  }
+
+  private Operation.LabelPool.Change labelChange() {
+    String name = LABEL_WORDS.get(random.nextInt(LABEL_WORDS.size()));
+    String value = LABEL_WORDS.get(random.nextInt(LABEL_WORDS.size()));
+    return new Operation.LabelPool.Change(name, random.nextInt(3) == 0 ? null : value);
   }
 
   private Operation create(Key key, boolean blind) {

@@ -7,8 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordinal.journal.model.ModelPool;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,7 +37,7 @@ final class ResourcePoolTest {
 
   /** Returns how many allocations were made. */
   private int allocateAndFree(Amounts capacity, boolean closed) {
-    ModelPool model = new ModelPool(ModelPool.numbers(capacity), closed);
+    ModelPool model = new ModelPool(ModelPool.numbers(capacity), new TreeMap<>(), closed);
     ResourcePool pool = ResourcePool.of(capacity, NOTHING, 0, PoolStatus.OPEN.withClosed(closed));
     List<Amounts> held = new ArrayList<>();
     int granted = 0;
@@ -95,6 +98,8 @@ final class ResourcePoolTest {
         "cpu=1/8 gpu=10/10 allocations=4 capacity:gpu:2",
         "a/b=4/4 c=1/1 allocations=1 capacity:a/b:0 capacity:c:0 closed",
         "a/b=0/1 allocations=7/9 allocations=2",
+        "allocations=0 label:closed:closed label:exclusive:exclusive",
+        "cpu=9/9 allocations=2 capacity:cpu:8 reserved:cpu:8 label:a:1/2 label:a-:b closed",
         "closed=9223372036854775807/9223372036854775807 allocations=9223372036854775807 closed"
       })
   void aPoolWritesTheTextThatItWasReadFrom(String text) {
@@ -115,6 +120,12 @@ final class ResourcePoolTest {
         "cpu=3/2 allocations=1",
         "cpu=0/0 allocations=0",
         "cpu=1/2 tasks=1",
+        "allocations=0 label:b:1 label:a:1",
+        "allocations=0 label:a:1 label:a:1",
+        "allocations=0 label:a",
+        "allocations=0 label:a:",
+        "allocations=0 label:a:b:c",
+        "allocations=0 closed label:a:1",
         "cpu=1/2 allocations=1 open",
         "memory=1/2 cpu=1/2 allocations=1",
         "cpu=01/2 allocations=1"
@@ -122,6 +133,16 @@ final class ResourcePoolTest {
   void anotherTextIsRefused(String text) {
     assertThatThrownBy(() -> ResourcePool.parse(text.getBytes(US_ASCII)))
         .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
+  void theVersionsOfAPoolShareItsLabels() {
+    PoolLabels labels = PoolLabels.of(Map.of("zone", "a"));
+    ResourcePool pool = ResourcePool.empty(both(2)).withLabels(labels);
+
+    ResourcePool later = Objects.requireNonNull(pool.allocate(both(1))).free(both(1));
+
+    assertThat(later.withClosed(true).labels()).isSameAs(labels);
   }
 
   @Test

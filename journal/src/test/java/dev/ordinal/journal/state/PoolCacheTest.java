@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.journal.pool.Amounts;
+import dev.ordinal.journal.pool.PoolLabels;
 import dev.ordinal.journal.pool.PoolStatus;
 import dev.ordinal.journal.pool.ResourcePool;
 import dev.ordinal.journal.record.Effect;
@@ -68,6 +69,8 @@ final class PoolCacheTest {
   private KeyState someState() {
     Amounts capacity = Amounts.of("cpu=9 gpu=" + random.nextInt(3));
     Amounts used = Amounts.of("cpu=" + random.nextInt(10));
+    PoolLabels labels =
+        random.nextBoolean() ? PoolLabels.NONE : PoolLabels.of(Map.of("r", "" + random.nextInt(2)));
     return switch (random.nextInt(8)) {
       case 0 -> KeyState.DELETED;
       case 1 -> new KeyState.Stored(Value.of("plain"));
@@ -77,7 +80,7 @@ final class PoolCacheTest {
                   capacity,
                   used,
                   random.nextInt(5),
-                  new PoolStatus(random.nextBoolean(), false, Amounts.NONE)));
+                  new PoolStatus(random.nextBoolean(), false, Amounts.NONE, labels)));
     };
   }
 }

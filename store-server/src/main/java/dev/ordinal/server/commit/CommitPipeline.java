@@ -9,11 +9,13 @@ import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.read.SnapshotReader;
 import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.retention.NotRetained;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.store.KeyPage;
 import dev.ordinal.journal.store.StorageFailure;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
+import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Stamp;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.server.auth.AuthorizedCall;
@@ -42,16 +44,16 @@ public final class CommitPipeline {
   private final StoreReplica replica;
   private final Authorizer access;
   private final WriteGate disks;
-  private final Preamble preamble;
+  private final Features features;
   private final TransactionGate gate;
   private final Precheck precheck;
 
   public CommitPipeline(
-      StoreReplica replica, Authorizer access, WriteGate disks, Preamble preamble) {
+      StoreReplica replica, Authorizer access, WriteGate disks, Features features) {
     this.replica = replica;
     this.access = access;
     this.disks = disks;
-    this.preamble = preamble;
+    this.features = features;
     this.gate = new TransactionGate(replica.journal(), access);
     this.precheck = new Precheck(replica);
   }
@@ -118,8 +120,8 @@ public final class CommitPipeline {
   }
 
   /**
-   * Runs all checks on a client's transaction: mark, decode, authorize, precheck, holders, disk
-   * quota, author's quota. Returns null if {@code commit} has got its result instead.
+   * Runs all checks on a client's transaction: mark, decode, authorize, precheck, feature level,
+   * holders, disk quota, author's quota. Returns null if {@code commit} has got its result instead.
    */
   @Nullable CheckedCommand admit(
       @Nullable AuthorizedCall author, Payload transaction, PendingCommit commit) {
@@ -133,6 +135,10 @@ public final class CommitPipeline {
       // Before the quotas: the retry of a committed transaction gets its outcome in a full store.
       known = precheck.outcomeOf(checked.submit());
       if (known == null) {
+        if (isTooNew(checked)) {
+          refuseAsTooNew(commit);
+          return null;
+        }
         requireHolderIndex(checked);
         requireDiskSpace(checked);
         commit.hold(gate.reserve(author, checked));
@@ -168,6 +174,22 @@ public final class CommitPipeline {
     return decoded;
   }
 
+  /** An older replica could not read the labels of a pool, and its state would diverge. */
+  private boolean isTooNew(CheckedCommand checked) {
+    return !replica.journal().head().settings().level().isAtLeast(FeatureLevel.V0_10)
+        && checked.submit().transaction().hasOperation(each -> each instanceof Operation.LabelPool);
+  }
+
+  /** A follower's level may lag. It must not propose either, as it could lead a moment later. */
+  private void refuseAsTooNew(PendingCommit commit) {
+    ReplicaView view = replica.consensus();
+    if (view.role() == ReplicaView.Role.LEADER) {
+      commit.onRejected(features.refusalOf("labelling a pool", FeatureLevel.V0_10));
+    } else {
+      commit.onNoOutcome(new RequestAnswer.NotLeader(view.leader()));
+    }
+  }
+
   private void requireHolderIndex(CheckedCommand checked) {
     if (HolderGate.holdsBack(replica.journal(), checked.submit().transaction())
         && replica.consensus().role() == ReplicaView.Role.LEADER) {
@@ -199,11 +221,11 @@ public final class CommitPipeline {
     }
   }
 
-  /** Adds the time, the caller and the preamble. */
+  /** Adds the time, the caller and what the feature level needs. */
   void propose(@Nullable AuthorizedCall author, SlotProposal proposal, ProposalCallback callback) {
     String caller = author == null || author.who().isNobody() ? "" : author.who().name();
     proposal.stamp(new Stamp(Math.max(0, System.currentTimeMillis()), caller));
-    replica.propose(proposal, preamble.prependTo(proposal, callback));
+    replica.propose(proposal, features.prependTo(proposal, callback));
   }
 
   private record Internal(Consumer<Outcome> onOutcome, Consumer<RequestAnswer> onNoOutcome)

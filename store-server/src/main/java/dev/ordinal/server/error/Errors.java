@@ -12,6 +12,7 @@ import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.outcome.Refusal;
 import dev.ordinal.journal.retention.NotRetained;
 import dev.ordinal.journal.retention.Retention;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Limits;
@@ -331,6 +332,23 @@ public final class Errors {
     return again(
         ErrorReason.OVERLOADED,
         "this deletion must wait until the store has indexed its pools; send it again");
+  }
+
+  /** {@code what} needs {@code level}, and {@code nodes} keep the store below it. */
+  public static RequestFailure olderNodes(String what, FeatureLevel level, List<Integer> nodes) {
+    return error(
+        ErrorReason.OLDER_NODES,
+        "%s needs version %s on all nodes, but these run an older one or have not connected: %s;"
+                .formatted(what, level.version(), nodes)
+            + " upgrade and start them, or remove them");
+  }
+
+  /** {@code what} needs {@code level}, which the leader may be about to raise. */
+  public static RequestFailure levelPending(String what, FeatureLevel level) {
+    return again(
+        ErrorReason.OVERLOADED,
+        "%s needs feature level %s, which is not in force yet; send it again"
+            .formatted(what, level.version()));
   }
 
   public static RequestFailure storeFull(String advice) {

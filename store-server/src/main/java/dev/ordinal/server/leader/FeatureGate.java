@@ -8,7 +8,9 @@ import dev.ordinal.journal.settings.SettingsChange;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.server.commit.CommitPipeline;
-import dev.ordinal.server.commit.Preamble;
+import dev.ordinal.server.commit.Features;
+import dev.ordinal.server.error.Errors;
+import dev.ordinal.server.error.RequestFailure;
 import dev.ordinal.server.peer.PeerNetwork;
 import dev.ordinal.server.peer.RequiredLevel;
 import dev.ordinal.server.replica.ProposalCallback;
@@ -25,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * FeatureLevel#OLDEST_SERVED}, every proposal begins with the command that raises it, so no request
  * is judged by older rules. Safe for use by several threads; never blocks.
  */
-public final class FeatureGate implements Preamble {
+public final class FeatureGate implements Features {
   private static final Logger LOG = LoggerFactory.getLogger(FeatureGate.class);
 
   private final StoreReplica replica;
@@ -70,6 +72,19 @@ public final class FeatureGate implements Preamble {
     FeatureLevel next = target();
     proposal.prepend(raise(next));
     return new AfterRise(required.hold(next), caller);
+  }
+
+  @Override
+  public RequestFailure refusalOf(String what, FeatureLevel wanted) {
+    List<Integer> older = peers.nodesBelow(wanted);
+    // The slots that are not applied yet may raise the level.
+    boolean isBehind = replica.journal().head().slot().slot() < replica.consensus().decided();
+    return older.isEmpty()
+            || isBehind
+            || target().isAtLeast(wanted)
+            || required.get().isAtLeast(wanted)
+        ? Errors.levelPending(what, wanted)
+        : Errors.olderNodes(what, wanted, older);
   }
 
   /** Proposes the level that the store can have. After a failure it tries again. For one thread. */

@@ -284,10 +284,21 @@ final class PeerDirectory {
 
   /** The highest feature level that all members and guests are known to support. */
   synchronized FeatureLevel commonLevel() {
+    return others().map(this::levelOf).reduce(FeatureLevel.NEWEST, Comparators::min);
+  }
+
+  /** The other members and guests that are not known to support {@code level}, ascending. */
+  synchronized List<Integer> nodesBelow(FeatureLevel level) {
+    return others().filter(node -> !levelOf(node).isAtLeast(level)).distinct().sorted().toList();
+  }
+
+  private Stream<Integer> others() {
     return Stream.concat(configuration.nodes().stream(), present.keySet().stream())
-        .filter(node -> node != self.node())
-        .map(node -> supported.getOrDefault(node, FeatureLevel.OLDEST_SERVED))
-        .reduce(FeatureLevel.NEWEST, Comparators::min);
+        .filter(node -> node != self.node());
+  }
+
+  private FeatureLevel levelOf(int node) {
+    return supported.getOrDefault(node, FeatureLevel.OLDEST_SERVED);
   }
 
   private @Nullable Refusal refusalOf(int node, Incarnation disk) {

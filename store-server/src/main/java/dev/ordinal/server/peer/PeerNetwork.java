@@ -299,6 +299,11 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     return directory.commonLevel();
   }
 
+  /** The other members and guests that are not known to support {@code level}, ascending. */
+  public List<Integer> nodesBelow(FeatureLevel level) {
+    return directory.nodesBelow(level);
+  }
+
   /** The lowest feature level that a node has supported in a hello to this process. */
   public FeatureLevel lowestLevelMet() {
     return directory.lowestLevelMet();

@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
 
 /** One number of a {@link PoolTable}, and the pool that it stands for, if any. */
 final class PoolSlot {
-  // Estimates of the heap: the slot itself, and a pool and each dimension without their names.
+  // Estimates of the heap: the slot, and a pool, each dimension and its labels without their text.
   private static final int VACANT_BYTES = 64;
   private static final int POOL_BYTES = 192;
   private static final int DIMENSION_BYTES = 32;
+  private static final int LABELS_BYTES = 64;
 
   private static final byte[] NO_USE = {};
 
@@ -50,6 +51,8 @@ final class PoolSlot {
       key = pool == null ? ownKey : key;
       definedAt = order;
       bytes = VACANT_BYTES + POOL_BYTES + key.length() + next.status().reserved().text().length;
+      int labelBytes = next.labels().textBytes();
+      bytes += labelBytes == 0 ? 0 : LABELS_BYTES + labelBytes;
       for (int i = 0; i < next.dimensions(); i++) {
         bytes += DIMENSION_BYTES + next.name(i).length();
       }
@@ -79,6 +82,9 @@ final class PoolSlot {
       if (pool.status().isName()) {
         definition.setExclusive(true);
       }
+      pool.labels()
+          .byName()
+          .forEach((name, value) -> definition.addLabelsBuilder().setName(name).setValue(value));
     }
     return definition.build();
   }

@@ -58,7 +58,8 @@ public record DiskSpace(Level level, long usedBytes, long quotaBytes, int limiti
                 || each instanceof Operation.UpdateValue
                 || each instanceof Operation.Reallocate
                 || each instanceof Operation.CreateCounter
-                || each instanceof Operation.CreatePool);
+                || each instanceof Operation.CreatePool
+                || each instanceof Operation.LabelPool);
   }
 
   /**
@@ -88,7 +89,7 @@ public record DiskSpace(Level level, long usedBytes, long quotaBytes, int limiti
       case Operation.Reallocate move ->
           takesMoreNames(
               move, Objects.requireNonNullElse(move.replaced(), KeyRange.EVERYTHING), present);
-      case Operation.CreateCounter _, Operation.CreatePool _ -> true;
+      case Operation.CreateCounter _, Operation.CreatePool _, Operation.LabelPool _ -> true;
       case Operation.Delete _,
           Operation.DeleteRange _,
           Operation.DeleteHolders _,

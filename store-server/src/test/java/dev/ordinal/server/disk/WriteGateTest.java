@@ -93,6 +93,7 @@ class WriteGateTest {
     assertThat(
             Stream.of(
                 new Operation.CreatePool(other, Amounts.NONE, true),
+                new Operation.LabelPool(other, List.of(new Operation.LabelPool.Change("a", "b"))),
                 new Operation.Reallocate(KEY, List.of(name), true),
                 new Operation.Put(KEY, Value.of("done"), true),
                 new Operation.Put(KEY, Value.of("a longer value"), true, Tenure.FOREVER, List.of()),

@@ -51,6 +51,16 @@ class PoolTableTest {
   }
 
   @Test
+  void labelsAreSentOnlyWhenTheyChange() throws Exception {
+    put("a", "cpu=0/8 allocations=0 label:rack:7 label:zone:a");
+    assertThat(next()).isEqualTo("at 1: 0=a[8],rack=7,zone=a [0, 0, 0]");
+    put("a", "cpu=2/8 allocations=1 label:rack:7 label:zone:a");
+    assertThat(next()).isEqualTo("at 2: [0, 1, 2]");
+    put("a", "cpu=2/8 allocations=1 label:zone:b");
+    assertThat(next()).isEqualTo("at 3: 0=a[8],zone=b [0, 1, 2]");
+  }
+
+  @Test
   void theLastPageAddsWhatHasChangedSinceTheFirst() throws Exception {
     List.of("a", "b", "c").forEach(key -> put(key, "cpu=0/8 allocations=0"));
 
@@ -116,11 +126,14 @@ class PoolTableTest {
     return (update.hasOrder() ? "at " + update.getOrder() + ": " : "page: ")
         + update.getDefinitionsList().stream()
             .map(pool ->
-                "%d=%s%s%s "
+                "%d=%s%s%s%s "
                     .formatted(
                         pool.getNumber(),
                         pool.getKey().toStringUtf8(),
                         pool.getCapacitiesList(),
+                        pool.getLabelsList().stream()
+                            .map(label -> "," + label.getName() + "=" + label.getValue())
+                            .collect(Collectors.joining()),
                         pool.getClosed() ? "closed" : ""))
             .collect(Collectors.joining())
         + update.getUsesList();

@@ -85,10 +85,11 @@ class PoolRightsTest {
             .setReallocate(Reallocate.newBuilder().addDemands(forced.getAllocate().getDemands(0)))
             .build();
     Operation open = on("quota").setChangePool(ChangePool.newBuilder().setClosed(false)).build();
+    Operation label = Requests.labelPool("quota", "tier", "gold");
 
     write("team", allocate("team/c", "cpu=4", "quota"));
 
-    assertThat(List.of(forced.build(), forcedMove, open, setCapacity("quota", "cpu", 400)))
+    assertThat(List.of(forced.build(), forcedMove, open, label, setCapacity("quota", "cpu", 400)))
         .allSatisfy(each ->
             assertThatThrownBy(() -> write("team", each))
                 .hasMessageContainingAll("PERMISSION_DENIED", "write quota"));

@@ -81,6 +81,12 @@ public final class Requests {
     return operation.build();
   }
 
+  public static Operation labelPool(String pool, String name, String value) {
+    Operation.Builder operation = Operation.newBuilder().setKey(bytes(pool));
+    operation.getLabelPoolBuilder().addLabelsBuilder().setName(name).setValue(value);
+    return operation.build();
+  }
+
   public static Operation setCapacity(String pool, String dimension, long capacity) {
     Operation.Builder operation = Operation.newBuilder().setKey(bytes(pool));
     operation.getSetCapacityBuilder().setDimension(dimension).setCapacity(capacity);
