@@ -1,6 +1,11 @@
 package dev.ordinal.client;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * A write in a transaction. Make one with a static method, or add it directly with the method of
@@ -8,8 +13,8 @@ import java.util.List;
  *
  * <p>A written key counts as read: the transaction conflicts if the key has changed since the
  * snapshot. {@link #asBlind} turns that check off for one operation. {@link Add}, {@link Claim},
- * {@link SetCapacity} and {@link DeleteHolders} never count as reads, because their effect does not
- * depend on what else has changed.
+ * {@link SetCapacity}, {@link LabelPool} and {@link DeleteHolders} never count as reads, because
+ * their effect does not depend on what else has changed.
  *
  * <p>Operations apply in order, and each sees the effects of the earlier ones.
  */
@@ -98,6 +103,16 @@ public sealed interface Operation {
   /** A {@link SetCapacity}. */
   static Operation setCapacity(Key pool, String dimension, long capacity) {
     return new SetCapacity(pool, dimension, capacity);
+  }
+
+  /** A {@link LabelPool} that sets {@code labels}. */
+  static Operation labelPool(Key pool, Map<String, String> labels) {
+    return new LabelPool(pool, labels, Set.of());
+  }
+
+  /** A {@link LabelPool} that removes the labels with these {@code names}. */
+  static Operation unlabelPool(Key pool, String... names) {
+    return new LabelPool(pool, Map.of(), Set.copyOf(List.of(names)));
   }
 
   /** A {@link ClosePool}. */
@@ -295,6 +310,32 @@ public sealed interface Operation {
 
     @Override
     public SetCapacity asBlind() {
+      return this;
+    }
+  }
+
+  /**
+   * Removes the labels of a pool that are named in {@code removed}, if it has them, and then sets
+   * {@code labels}. The pool keeps its other labels. Refused if it would have more than {@link
+   * Pool#LABELS_MAX}.
+   */
+  record LabelPool(Key key, Map<String, String> labels, Set<String> removed) implements Operation {
+    /**
+     * Throws {@link IllegalArgumentException} unless each name and value has 1 to 63 ASCII letters,
+     * digits or {@code ._/-}.
+     */
+    public LabelPool {
+      labels = Collections.unmodifiableSortedMap(new TreeMap<>(Map.copyOf(labels)));
+      removed = Collections.unmodifiableSortedSet(new TreeSet<>(Set.copyOf(removed)));
+      removed.forEach(name -> Amounts.checkName("the name of a label", name));
+      labels.forEach((name, value) -> {
+        Amounts.checkName("the name of a label", name);
+        Amounts.checkName("the value of the label " + name, value);
+      });
+    }
+
+    @Override
+    public LabelPool asBlind() {
       return this;
     }
   }

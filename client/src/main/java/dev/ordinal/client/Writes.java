@@ -1,5 +1,7 @@
 package dev.ordinal.client;
 
+import java.util.Map;
+
 /**
  * The guards and writes that a transaction takes, be it in a builder or in the body of {@link
  * OrdinalClient#transact}. Each method returns this object, for further calls.
@@ -81,6 +83,23 @@ public interface Writes<B extends Writes<B>> {
   /** Makes a pool; see {@link Operation.CreatePool}. */
   default B createPool(Key key, Amounts capacity) {
     return operation(Operation.createPool(key, capacity));
+  }
+
+  /** Makes a pool with labels. Counts as two operations, unless {@code labels} is empty. */
+  default B createPool(Key key, Amounts capacity, Map<String, String> labels) {
+    Operation labelling = Operation.labelPool(key, labels);
+    B created = createPool(key, capacity);
+    return labels.isEmpty() ? created : created.operation(labelling);
+  }
+
+  /** Sets labels of a pool, and keeps its others; see {@link Operation.LabelPool}. */
+  default B labelPool(Key pool, Map<String, String> labels) {
+    return operation(Operation.labelPool(pool, labels));
+  }
+
+  /** Removes labels of a pool; see {@link Operation.LabelPool}. */
+  default B unlabelPool(Key pool, String... names) {
+    return operation(Operation.unlabelPool(pool, names));
   }
 
   /** Replaces the capacity of a pool; see {@link Operation.ResizePool}. */

@@ -146,7 +146,8 @@ class PlacementIT {
     assertThat(pool.isOvercommitted()).isTrue();
     assertThat(pool.dimensions()).containsExactly("cpu", "disk", "gpu");
     assertThat(client.watchPools(List.of(A)).awaitCurrent().join().pools()).containsEntry(A, pool);
-    assertThat(PoolText.write(pool.capacity(), pool.used(), pool.reserved(), 5, true))
+    var closed = new PoolText.Settings(pool.labels(), true);
+    assertThat(PoolText.write(pool.capacity(), pool.used(), pool.reserved(), 5, closed))
         .isEqualTo(row(A).value().text());
   }
 

@@ -18,8 +18,10 @@ import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Policy;
+import dev.ordinal.client.Pool;
 import dev.ordinal.client.PoolRefusal;
 import dev.ordinal.client.PoolRefusal.Problem;
+import dev.ordinal.client.PoolWatch;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.client.Tenure;
@@ -71,6 +73,39 @@ class PoolsIT {
 
   private Outcome.Committed commit(Transaction.Builder transaction) {
     return client.commit(transaction.build()).orThrow();
+  }
+
+  @Test
+  void rowsAndWatchesShowTheLabelsOfAPool() {
+    Key node = Key.of("node/c");
+    commit(Transaction.blind().createPool(node, cpu(4), Map.of("zone", "a", "spot", "yes")));
+    try (PoolWatch watch = client.watchPools(List.of(Key.of("node/")))) {
+      assertThat(watch.awaitCurrent().join().pools().get(node))
+          .hasToString("cpu=0/4 allocations=0 label:spot:yes label:zone:a");
+
+      commit(Transaction.blind().labelPool(node, Map.of("zone", "b", "rack", "7")));
+      var last = commit(place(TASK, 1, node).unlabelPool(node, "spot", "absent").closePool(node));
+
+      Pool pool = client.snapshot().get(node).orElseThrow().pool();
+      assertThat(pool.labels()).containsExactly(Map.entry("rack", "7"), Map.entry("zone", "b"));
+      assertThat(pool).hasToString("cpu=1/4 allocations=1 label:rack:7 label:zone:b closed");
+      assertThat(watch.awaitOrder(last.order()).join().pools()).containsEntry(node, pool);
+    }
+  }
+
+  @Test
+  void labellingDoesNotConflictAndNeedsAPool() {
+    var before = client.snapshot();
+    commit(place(TASK, 1, A));
+    Map<String, String> zone = Map.of("zone", "a");
+
+    commit(Transaction.reading(before.history(), before.order()).labelPool(A, zone));
+
+    assertThat(client.commit(Transaction.blind().labelPool(TASK, zone).build()).poolRefusal(0))
+        .map(PoolRefusal::problem)
+        .contains(PoolRefusal.Problem.MISSING);
+    assertThatThrownBy(() -> Transaction.blind().labelPool(A, Map.of("zone", "a b")))
+        .hasMessageContainingAll("the value of the label zone", "'a b'");
   }
 
   private PoolRefusal refusal(Transaction.Builder transaction) {

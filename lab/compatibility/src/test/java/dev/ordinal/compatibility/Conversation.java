@@ -1,7 +1,9 @@
 package dev.ordinal.compatibility;
 
+import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Consistency;
 import dev.ordinal.client.Counter;
+import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Lease;
@@ -10,6 +12,8 @@ import dev.ordinal.client.Mirror;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
+import dev.ordinal.client.Pool;
+import dev.ordinal.client.PoolWatch;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
@@ -42,6 +46,7 @@ final class Conversation {
       read(client, written);
       refuse(client, written);
       lock(client);
+      allocate(client);
     }
   }
 
@@ -86,6 +91,22 @@ final class Conversation {
       client.commit(guarded).orThrow();
     }
     expect("the lock is free", client.snapshot().get(Key.of("talk/lock")).isPresent(), false);
+  }
+
+  /** The test has created the pool, with labels if the store knows them. */
+  private static void allocate(OrdinalClient client) throws Exception {
+    Key node = Key.of("machine/n1");
+    try (PoolWatch watch = client.watchPools(List.of(Key.of("machine/")))) {
+      Demand demand = Demand.of(Amounts.of("cpu", 3), node);
+      Transaction drain =
+          Transaction.blind().allocate(Key.of("task"), Value.of(""), demand).closePool(node).build();
+      OrderId order = client.commit(drain).orThrow().order();
+      Pool pool = client.snapshot().get(node).orElseThrow().pool();
+      expect("the free CPUs", pool.free("cpu"), 5L);
+      expect("the pool is closed", pool.isClosed(), true);
+      PoolWatch.View view = watch.awaitOrder(order).get(1, TimeUnit.MINUTES);
+      expect("the watched pools", List.copyOf(view.pools().values()), List.of(pool));
+    }
   }
 
   private static void expect(String what, Object is, Object expected) {

@@ -11,6 +11,7 @@ import dev.ordinal.chaos.fault.Fault;
 import dev.ordinal.chaos.fault.FaultScene;
 import dev.ordinal.chaos.fault.Harm;
 import dev.ordinal.chaos.history.PoolJudge;
+import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrderId;
@@ -29,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,6 +45,7 @@ class MixedVersionsIT {
   private static final int NODES = 3;
   private static final int CLIENTS = 4;
   private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Map<String, String> ZONE = Map.of("zone", "a");
 
   private final long seed = Long.getLong("ordinal.seed", 1);
 
@@ -51,17 +54,20 @@ class MixedVersionsIT {
 
   @Test
   void aReleasedClientTalksToTheseServers() throws Exception {
-    talk(Ordinal.launcher(), Release.last().classPath());
+    talk(Ordinal.launcher(), Release.last().classPath(), ZONE);
   }
 
   @Test
   void thisClientTalksToReleasedServers() throws Exception {
-    talk(Release.last().launcher(), System.getProperty("java.class.path"));
+    talk(Release.last().launcher(), System.getProperty("java.class.path"), Map.of());
   }
 
-  private void talk(Launcher servers, String clientPath) throws Exception {
+  private void talk(Launcher servers, String clientPath, Map<String, String> labels)
+      throws Exception {
     LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(folder, 1);
-    try (LocalCluster cluster = LocalCluster.start(servers, layout, false)) {
+    try (LocalCluster cluster = LocalCluster.start(servers, layout, false);
+        OrdinalClient client = Store.connect(cluster.addresses())) {
+      client.commit(machineWith(labels)).orThrow();
       String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
       String source = "src/test/java/" + Conversation.class.getName().replace('.', '/') + ".java";
       Program.run(
@@ -74,6 +80,10 @@ class MixedVersionsIT {
               source,
               cluster.addresses().getFirst()));
     }
+  }
+
+  private static Transaction machineWith(Map<String, String> labels) {
+    return Transaction.blind().createPool(Key.of("machine/n1"), Amounts.of("cpu", 8), labels).build();
   }
 
   @Test
@@ -114,9 +124,12 @@ class MixedVersionsIT {
       assertThatAllAgreeUnder(3, cluster, client);
       assertThatAllAgreeUnder(2, cluster, client);
       awaitLevel(RELEASED, cluster.addresses(), client);
+      assertThat(client.commit(machineWith(ZONE)).toString())
+          .contains("labelling a pool needs version " + NEWEST, "[3]");
 
       cluster.restart(3, Ordinal.launcher());
       awaitLevel(NEWEST, cluster.addresses(), client);
+      client.commit(machineWith(ZONE)).orThrow();
       assertThatAllAgreeUnder(3, cluster, client);
 
       ReplicaProcess late = cluster.join(client.admin().membership().list().cluster());

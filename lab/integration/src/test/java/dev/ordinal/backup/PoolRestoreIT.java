@@ -17,6 +17,7 @@ import dev.ordinal.server.testing.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,14 +28,15 @@ class PoolRestoreIT {
   private static final Key TASK = Key.of("task");
 
   @Test
-  void aRestoredStoreKnowsTheHoldersOfAnOvercommittedPool(@TempDir Path folder) {
+  void aRestoredStoreKnowsTheHoldersAndLabelsOfAnOvercommittedPool(@TempDir Path folder) {
     Path backup = folder.resolve("backup");
-    long order = save(folder.resolve("old"), backup, overcommitting());
+    Transaction labelling = Transaction.blind().labelPool(NODE, Map.of("rack", "7")).build();
+    long order = save(folder.resolve("old"), backup, overcommitting(), labelling);
 
     try (TestCluster store = Restored.start(backup, order, order, order, folder.resolve("new"));
         OrdinalClient client = OrdinalClient.connect(store.addresses())) {
       assertThat(client.snapshot().get(NODE).orElseThrow().pool())
-          .hasToString("gpu=32/0 allocations=32");
+          .hasToString("gpu=32/0 allocations=32 label:rack:7 label:zone:a");
       assertThat(client.holders(NODE, KeyRange.all())).map(Row::key).containsExactly(TASK);
       client
           .commit(
@@ -85,7 +87,7 @@ class PoolRestoreIT {
     Demand[] gpus = new Demand[32];
     Arrays.fill(gpus, Demand.of(Amounts.of("gpu", 1), NODE));
     return Transaction.blind()
-        .createPool(NODE, Amounts.of("gpu", 32))
+        .createPool(NODE, Amounts.of("gpu", 32), Map.of("zone", "a"))
         .allocate(TASK, Value.of("train"), gpus)
         .setCapacity(NODE, "gpu", 0)
         .build();

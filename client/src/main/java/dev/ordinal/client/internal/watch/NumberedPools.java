@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the {@code PoolUpdate}s of one stream. It has no threads and does no I/O. */
@@ -107,8 +108,10 @@ final class NumberedPools {
     }
     long[] reserved = definition.getReservedList().stream().mapToLong(Long::longValue).toArray();
     var state = PoolShape.State.of(definition.getClosed(), definition.getExclusive());
+    Map<String, String> labels = new TreeMap<>();
+    definition.getLabelsList().forEach(label -> labels.put(label.getName(), label.getValue()));
     return sharedShapes.computeIfAbsent(
-        new PoolShape(names, capacities, reserved, state), shape -> shape);
+        new PoolShape(names, capacities, reserved, state, labels), shape -> shape);
   }
 
   /** Reads the use of one pool, and returns where that of the next begins. */

@@ -17,6 +17,7 @@ import static dev.ordinal.proto.store.v1.Operation.DELETE_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.DELETE_HOLDERS_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.DELETE_RANGE_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.KEY_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Operation.LABEL_POOL_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.PUT_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.REALLOCATE_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.SET_BOUNDS_FIELD_NUMBER;
@@ -40,6 +41,8 @@ import dev.ordinal.proto.store.v1.CreateCounter;
 import dev.ordinal.proto.store.v1.CreatePool;
 import dev.ordinal.proto.store.v1.DeleteHolders;
 import dev.ordinal.proto.store.v1.DeleteRange;
+import dev.ordinal.proto.store.v1.Label;
+import dev.ordinal.proto.store.v1.LabelPool;
 import dev.ordinal.proto.store.v1.PoolRange;
 import dev.ordinal.proto.store.v1.Put;
 import dev.ordinal.proto.store.v1.Reallocate;
@@ -47,6 +50,7 @@ import dev.ordinal.proto.store.v1.SetBounds;
 import dev.ordinal.proto.store.v1.SetCapacity;
 import dev.ordinal.proto.store.v1.UpdateValue;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Encodes an operation, for {@link TransactionCodec} and for a {@link Step}. */
 public final class OperationCodec {
@@ -89,6 +93,7 @@ public final class OperationCodec {
       case Operation.ResizePool _, Operation.ClosePool _, Operation.OpenPool _ ->
           CHANGE_POOL_FIELD_NUMBER;
       case Operation.SetCapacity _ -> SET_CAPACITY_FIELD_NUMBER;
+      case Operation.LabelPool _ -> LABEL_POOL_FIELD_NUMBER;
       case Operation.DeleteHolders _ -> DELETE_HOLDERS_FIELD_NUMBER;
     };
   }
@@ -132,6 +137,10 @@ public final class OperationCodec {
         out.string(SetCapacity.DIMENSION_FIELD_NUMBER, set.dimension());
         out.unsigned(SetCapacity.CAPACITY_FIELD_NUMBER, set.capacity());
       }
+      case Operation.LabelPool label -> {
+        label.removed().forEach(name -> writeLabel(out, name, null));
+        label.labels().forEach((name, value) -> writeLabel(out, name, value));
+      }
       case Operation.DeleteHolders delete -> {
         out.key(DeleteHolders.START_FIELD_NUMBER, delete.rows().start());
         writeEnd(out, DeleteHolders.END_FIELD_NUMBER, delete.rows());
@@ -139,7 +148,7 @@ public final class OperationCodec {
     }
   }
 
-  /** The store never counts an addition or a claim as a read, so they need no flag. */
+  /** The store never counts an addition, a claim or a label as a read, so they need no flag. */
   private static boolean isBlind(Operation operation) {
     return switch (operation) {
       case Operation.Put put -> put.blind();
@@ -155,8 +164,17 @@ public final class OperationCodec {
       case Operation.ClosePool close -> close.blind();
       case Operation.OpenPool open -> open.blind();
       case Operation.SetCapacity _, Operation.DeleteHolders _ -> true;
-      case Operation.Add _, Operation.Claim _ -> false;
+      case Operation.Add _, Operation.Claim _, Operation.LabelPool _ -> false;
     };
+  }
+
+  private static void writeLabel(WireWriter out, String name, @Nullable String value) {
+    int begun = out.begin(LabelPool.LABELS_FIELD_NUMBER);
+    out.string(Label.NAME_FIELD_NUMBER, name);
+    if (value != null) {
+      out.string(Label.VALUE_FIELD_NUMBER, value);
+    }
+    out.end(begun);
   }
 
   private static void writeMove(WireWriter out, Operation.Reallocate move) {

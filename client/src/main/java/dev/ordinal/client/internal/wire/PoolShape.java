@@ -3,6 +3,8 @@ package dev.ordinal.client.internal.wire;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Internals;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Map;
 
 /** What ordinary allocations do not change about a pool. Pools may share one. Immutable. */
 public final class PoolShape {
@@ -13,6 +15,7 @@ public final class PoolShape {
   private final long[] capacities;
   private final long[] reserved;
   private final State state;
+  private final Map<String, String> labels;
 
   public enum State {
     OPEN,
@@ -27,12 +30,14 @@ public final class PoolShape {
     }
   }
 
-  /** Takes the arrays over. The names are ascending, and {@code reserved} may be empty. */
-  public PoolShape(String[] names, long[] capacities, long[] reserved, State state) {
+  /** Takes its arguments over. Names and labels ascend, and {@code reserved} may be empty. */
+  public PoolShape(
+      String[] names, long[] capacities, long[] reserved, State state, Map<String, String> labels) {
     this.names = names;
     this.capacities = capacities;
     this.reserved = reserved;
     this.state = state;
+    this.labels = labels.isEmpty() ? Map.of() : Collections.unmodifiableMap(labels);
   }
 
   public int dimensions() {
@@ -73,6 +78,10 @@ public final class PoolShape {
     return isReserved() ? amounts(reserved) : Amounts.NONE;
   }
 
+  Map<String, String> labels() {
+    return labels;
+  }
+
   State state() {
     return state;
   }
@@ -84,16 +93,21 @@ public final class PoolShape {
 
   @Override
   public boolean equals(Object other) {
+    if (other == this) {
+      return true; // The versions of a watched pool share their shape.
+    }
     return other instanceof PoolShape shape
         && state == shape.state
         && Arrays.equals(reserved, shape.reserved)
         && Arrays.equals(capacities, shape.capacities)
-        && Arrays.equals(names, shape.names);
+        && Arrays.equals(names, shape.names)
+        && labels.equals(shape.labels);
   }
 
   @Override
   public int hashCode() {
     return 31 * (31 * Arrays.hashCode(names) + Arrays.hashCode(capacities))
-        + Arrays.hashCode(reserved);
+        + Arrays.hashCode(reserved)
+        + labels.hashCode();
   }
 }

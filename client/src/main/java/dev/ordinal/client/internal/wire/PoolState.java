@@ -5,6 +5,7 @@ import dev.ordinal.client.Internals;
 import dev.ordinal.client.Pool;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
@@ -56,6 +57,11 @@ public final class PoolState implements Pool {
 
   private long freeAt(int dimension) {
     return Math.max(0, shape.capacity(dimension) - used[dimension]);
+  }
+
+  @Override
+  public Map<String, String> labels() {
+    return shape.labels();
   }
 
   @Override
@@ -135,6 +141,7 @@ public final class PoolState implements Pool {
     }
     text.append("allocations=").append(allocations);
     reserved().toMap().forEach((name, amount) -> text.append(" reserved:" + name + ":" + amount));
+    text.append(PoolText.terms(labels()));
     return text + (isName() ? " exclusive" : "") + (isClosed() ? " closed" : "");
   }
 }

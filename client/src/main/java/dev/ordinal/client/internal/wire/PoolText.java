@@ -6,8 +6,10 @@ import dev.ordinal.client.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,7 @@ public final class PoolText {
   private static final int RECENT_MAX = 8;
   private static final String CAPACITY = "capacity:";
   private static final String RESERVED = "reserved:";
+  private static final String LABEL = "label:";
 
   /** The parsers that were made last. A program has few kinds of pools. */
   private static volatile List<PoolText> recent = List.of();
@@ -30,7 +33,7 @@ public final class PoolText {
   private final String[] names;
 
   /** What stands before each number: two for each dimension, and one for the allocations. */
-  private final byte[][] labels;
+  private final byte[][] leads;
 
   private PoolText(Value example) {
     this.names =
@@ -39,19 +42,22 @@ public final class PoolText {
             .filter(term -> term.length == 2 && term[1].contains("/"))
             .map(term -> term[0])
             .toArray(String[]::new);
-    this.labels = new byte[2 * names.length + 1][];
+    this.leads = new byte[2 * names.length + 1][];
     for (int i = 0; i <= names.length; i++) {
       String name = i < names.length ? names[i] : "allocations";
-      labels[2 * i] = Utf8.array((i == 0 ? "" : " ") + name + "=");
+      leads[2 * i] = Utf8.array((i == 0 ? "" : " ") + name + "=");
     }
     for (int i = 0; i < names.length; i++) {
-      labels[2 * i + 1] = new byte[] {'/'};
+      leads[2 * i + 1] = new byte[] {'/'};
     }
   }
 
+  /** What a pool has beside its amounts. */
+  public record Settings(Map<String, String> labels, boolean isClosed) {}
+
   /** An overcommitted dimension appears as full, and its capacity follows in a separate term. */
   public static String write(
-      Amounts capacity, Amounts used, Amounts reserved, long allocations, boolean isClosed) {
+      Amounts capacity, Amounts used, Amounts reserved, long allocations, Settings settings) {
     SortedSet<String> names = new TreeSet<>(capacity.toMap().keySet());
     names.addAll(used.toMap().keySet());
     StringBuilder dimensions = new StringBuilder();
@@ -65,7 +71,15 @@ public final class PoolText {
       }
     }
     reserved.toMap().forEach((name, amount) -> terms.append(" " + RESERVED + name + ":" + amount));
-    return dimensions + "allocations=" + allocations + terms + (isClosed ? " closed" : "");
+    terms.append(terms(settings.labels())).append(settings.isClosed() ? " closed" : "");
+    return dimensions + "allocations=" + allocations + terms;
+  }
+
+  /** The part of a pool's text that has its labels. Each term follows a space. */
+  public static String terms(Map<String, String> labels) {
+    StringBuilder terms = new StringBuilder();
+    new TreeMap<>(labels).forEach((name, value) -> terms.append(" " + LABEL + name + ":" + value));
+    return terms.toString();
   }
 
   public static Pool parse(Value text) {
@@ -88,8 +102,8 @@ public final class PoolText {
     long[] capacities = new long[names.length];
     long number = 0;
     int at = 0;
-    for (int i = 0; i < labels.length; i++) {
-      for (byte wanted : labels[i]) {
+    for (int i = 0; i < leads.length; i++) {
+      for (byte wanted : leads[i]) {
         if (at == text.length || text[at++] != wanted) {
           return null;
         }
@@ -106,7 +120,7 @@ public final class PoolText {
     }
     PoolShape shape =
         at == text.length
-            ? new PoolShape(names, capacities, PoolShape.UNRESERVED, PoolShape.State.OPEN)
+            ? new PoolShape(names, capacities, PoolShape.UNRESERVED, PoolShape.State.OPEN, Map.of())
             : shape(new String(text, at, text.length - at, StandardCharsets.US_ASCII), capacities);
     return new PoolState(shape, used, number);
   }
@@ -116,14 +130,18 @@ public final class PoolText {
     long[] reserved =
         terms.contains(" " + RESERVED) ? new long[names.length] : PoolShape.UNRESERVED;
     List<String> words = List.of(terms.split(" ", -1));
+    Map<String, String> labels = new TreeMap<>();
     for (String term : words) {
-      if (term.startsWith(CAPACITY) || term.startsWith(RESERVED)) {
+      if (term.startsWith(LABEL)) {
+        String[] parts = term.split(":", -1);
+        labels.put(parts[1], parts[2]);
+      } else if (term.startsWith(CAPACITY) || term.startsWith(RESERVED)) {
         String[] parts = term.split(":", -1);
         long[] numbers = term.startsWith(CAPACITY) ? capacities : reserved;
         numbers[Arrays.binarySearch(names, parts[1])] = Long.parseLong(parts[2]);
       }
     }
     var state = PoolShape.State.of(words.contains("closed"), words.contains("exclusive"));
-    return new PoolShape(names, capacities, reserved, state);
+    return new PoolShape(names, capacities, reserved, state, labels);
   }
 }

@@ -46,6 +46,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -298,6 +299,8 @@ class OnePrefixIT {
     Key spare = Key.of("app/spare");
     view.createPool(spare, Amounts.NONE);
     view.resizePool(spare, Amounts.of("cpu", 1));
+    view.labelPool(spare, Map.of("zone", "a"));
+    view.unlabelPool(spare, "zone");
     view.closePool(spare);
     view.openPool(spare);
     view.delete(spare);

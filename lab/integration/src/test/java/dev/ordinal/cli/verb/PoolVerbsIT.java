@@ -10,6 +10,7 @@ import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
+import dev.ordinal.client.Pool;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
@@ -122,9 +123,9 @@ class PoolVerbsIT {
     assertThat(run("get p/task/1")).contains("db  (holds");
     assertThat(run("pools p/").lines())
         .containsExactly(
-            "POOL      STATE               ALLOCATIONS  DIMENSION  USED  CAPACITY",
-            "p/node/a  open,overcommitted            1  cpu           4         2",
-            "p/node/b  open                          1  cpu           4         4");
+            "POOL      STATE               ALLOCATIONS  DIMENSION  USED  RESERVED  CAPACITY  LABELS",
+            "p/node/a  open,overcommitted            1  cpu           4         0         2",
+            "p/node/b  open                          1  cpu           4         0         4");
     assertThat(run("pools p/ --json")).contains(json("'capacity':{'cpu':2},'used':{'cpu':4}"));
     assertThat(run("pools p/node/a --allocations").lines())
         .containsExactly("POOL      ROW       AMOUNTS", "p/node/a  p/task/1  cpu=4");
@@ -132,6 +133,52 @@ class PoolVerbsIT {
     assertThat(refused("delete p/node/a --json")).contains(json("'holders':[{'text':'p/task/1'}]"));
     run(txn("{'key':'p/node/a','deleteHolders':'p/task/'},{'key':'p/node/a','delete':true}"));
     assertThat(rows("p/")).containsOnlyKeys(B);
+  }
+
+  @Test
+  void labelsAreSetShownAndReverted() throws IOException {
+    run(txn("{'key':'p/c','createPool':{'cpu':4,'gpu':1},'labels':{'zone':'a','spot':'yes'}}"));
+    OrderId then = client.snapshot().order();
+    run(txn("{'key':'p/c','labelPool':{'rack':'7'}},{'key':'p/c','unlabelPool':['spot']}"));
+
+    assertThat(run("pools p/c").lines())
+        .containsExactly(
+            "POOL  STATE  ALLOCATIONS  DIMENSION  USED  RESERVED  CAPACITY  LABELS",
+            "p/c   open             0  cpu           0         0         4  rack=7,zone=a",
+            "p/c   open             0  gpu           0         0         1");
+    assertThat(run("get p/c --json")).contains(json("'labels':{'rack':'7','zone':'a'}"));
+    assertThat(run("diff %s latest".formatted(then))).contains("label:spot:yes", "label:rack:7");
+    assertThat(run("revert p/ --to " + then)).contains("1 changed");
+    assertThat(row(Key.of("p/c")).pool().labels()).isEqualTo(Map.of("zone", "a", "spot", "yes"));
+  }
+
+  @Test
+  void anImportExchangesAllLabelsOfMorePoolsThanOneTransactionCanLabel() throws IOException {
+    for (String name : List.of("old", "new")) {
+      String labels = labels(name, Pool.LABELS_MAX);
+      Stream<String> pools =
+          IntStream.range(0, 1_100).mapToObj(i -> labelledPool("q/" + i, labels));
+      run("import " + Files.write(folder.resolve(name), pools.toList()));
+    }
+
+    assertThat(rows("q/").values()).hasSize(1_100).allMatch(row -> row.contains("label:new31:v"));
+    List<String> invalid =
+        List.of(
+            labelledPool("r/a", labels("n", Pool.LABELS_MAX + 1)),
+            labelledPool("r/b", "'zone':1"),
+            labelledPool("r/c", "'zone':'a b'"));
+    assertThat(endingWith(2, "import " + Files.write(folder.resolve("invalid"), invalid)))
+        .contains("r/a has 33 labels", "line 2: 'labels' must be", "line 3: the value of the");
+  }
+
+  private static String labels(String name, int count) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> "'" + name + i + "':'v'")
+        .collect(Collectors.joining(","));
+  }
+
+  private static String labelledPool(String key, String labels) {
+    return json("{'key':'%s','pool':{'capacity':{},'labels':{%s}}}".formatted(key, labels));
   }
 
   @Test

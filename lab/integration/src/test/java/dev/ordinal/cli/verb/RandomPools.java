@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 
@@ -56,6 +57,9 @@ final class RandomPools {
     for (int i = 0; i < POOLS; i++) {
       Key pool = keys.get(i);
       state.setCapacity(pool, "cpu", Math.max(0, used[i] + random.nextInt(-2, 3)));
+      for (int labels = random.nextInt(3); labels > 0; labels--) {
+        state.labelPool(pool, Map.of("n" + random.nextInt(3), "v" + random.nextInt(2)));
+      }
       state.operation(random.nextBoolean() ? Operation.closePool(pool) : Operation.openPool(pool));
     }
     return state;

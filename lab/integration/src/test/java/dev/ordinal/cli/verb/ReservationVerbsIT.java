@@ -82,9 +82,9 @@ class ReservationVerbsIT {
     }
     assertThat(run(0, "pools p/").lines())
         .containsExactly(
-            "POOL       STATE            ALLOCATIONS  DIMENSION  USED  CAPACITY",
-            "p/node/a   open,reserved=4            2  cpu           7         4",
-            "p/port/80  name                       1  -             -         -");
+            "POOL       STATE  ALLOCATIONS  DIMENSION  USED  RESERVED  CAPACITY  LABELS",
+            "p/node/a   open             2  cpu           3         4         4",
+            "p/port/80  name             1  -             -         -         -");
     assertThat(run(0, "pools p/ --allocations")).contains("cpu=4 (reservation)", "  (name)");
     assertThat(run(0, "pools p/ --allocations --json")).containsOnlyOnce("reservation");
   }

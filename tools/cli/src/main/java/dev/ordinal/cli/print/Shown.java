@@ -45,7 +45,7 @@ public final class Shown {
     }
   }
 
-  /** A resource pool. Both maps have every dimension that has capacity or is in use. */
+  /** A resource pool. Its capacity and its use have every dimension that either of them needs. */
   public record PoolState(
       Map<String, Long> capacity,
       Map<String, Long> used,
@@ -53,6 +53,7 @@ public final class Shown {
       boolean closed,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean overcommitted,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> reserved,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> labels,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean exclusive) {
     static PoolState of(Pool pool) {
       Map<String, Long> capacity = new TreeMap<>();
@@ -68,6 +69,7 @@ public final class Shown {
           pool.isClosed(),
           pool.isOvercommitted(),
           pool.reserved().toMap(),
+          pool.labels(),
           pool.isName());
     }
   }

@@ -72,7 +72,7 @@ public record TransactionFile(
       each(read).forEach(key -> group.read(Key.of(key)));
       each(readRanges).forEach(range -> group.read(range.range()));
       each(guards).forEach(guard -> group.require(guard.guard()));
-      each(operations).forEach(operation -> group.operation(operation.operation()));
+      each(operations).stream().flatMap(OperationJson::operations).forEach(group::operation);
       each(alternatives).forEach(alternative -> group.alternative(alternative.alternative()));
       return group.build();
     }
@@ -84,7 +84,7 @@ public record TransactionFile(
     Alternative alternative() {
       return new Alternative(
           each(guards).stream().map(GuardJson::guard).toList(),
-          each(operations).stream().map(OperationJson::operation).toList());
+          each(operations).stream().flatMap(OperationJson::operations).toList());
     }
   }
 
@@ -194,6 +194,7 @@ public record TransactionFile(
    * @param delete true, or not there; so are {@code closePool} and {@code openPool}
    * @param allocate the demands of a put
    * @param ttl the time to live of a put, such as {@code 30s}
+   * @param labels those of the pool that {@code createPool} makes
    * @param replacing the prefix of the pools whose allocations {@code reallocate} replaces
    * @param deleteHolders the prefix of the rows to delete, if they hold the pool {@code key}
    */
@@ -208,6 +209,9 @@ public record TransactionFile(
       @Nullable BoundsJson setBounds,
       @Nullable List<DemandJson> allocate,
       @Nullable Map<String, Long> createPool,
+      @Nullable Map<String, String> labels,
+      @Nullable Map<String, String> labelPool,
+      @Nullable List<String> unlabelPool,
       @Nullable Map<String, Long> resizePool,
       @Nullable Boolean closePool,
       @Nullable Boolean openPool,
@@ -217,7 +221,7 @@ public record TransactionFile(
       @Nullable CapacityJson setCapacity,
       @Nullable String deleteHolders,
       boolean blind) {
-    Operation operation() {
+    Stream<Operation> operations() {
       String on = Printable.of(key);
       require(
           put != null || (allocate == null && ttl == null),
@@ -226,6 +230,10 @@ public record TransactionFile(
       require(
           replacing == null || (reallocate != null && !replacing.isEmpty()),
           "\"replacing\" on %s needs \"reallocate\", and a prefix that is not empty".formatted(on));
+      require(
+          labels == null || createPool != null,
+          "\"labels\" on %s needs \"createPool\"; \"labelPool\" labels a pool that exists"
+              .formatted(on));
       onlyOne(
           "operation on " + on,
           put,
@@ -235,6 +243,8 @@ public record TransactionFile(
           createCounter,
           setBounds,
           createPool,
+          labelPool,
+          unlabelPool,
           resizePool,
           ifTrue(closePool),
           ifTrue(openPool),
@@ -242,8 +252,11 @@ public record TransactionFile(
           reallocate,
           setCapacity,
           deleteHolders);
-      Operation operation = plain(Key.of(key));
-      return blind ? operation.asBlind() : operation;
+      Operation plain = plain(Key.of(key));
+      Operation operation = blind ? plain.asBlind() : plain;
+      return labels == null || labels.isEmpty()
+          ? Stream.of(operation)
+          : Stream.of(operation, Operation.labelPool(plain.key(), labels));
     }
 
     private static @Nullable Boolean ifTrue(@Nullable Boolean given) {
@@ -299,6 +312,12 @@ public record TransactionFile(
     private Operation onPool(Key on) {
       if (createPool != null) {
         return Operation.createPool(on, Amounts.of(createPool));
+      }
+      if (labelPool != null) {
+        return Operation.labelPool(on, labelPool);
+      }
+      if (unlabelPool != null) {
+        return Operation.unlabelPool(on, unlabelPool.toArray(String[]::new));
       }
       if (resizePool != null) {
         return Operation.resizePool(on, Amounts.of(resizePool));

@@ -228,7 +228,7 @@ public final class GuardedWriter {
       transaction.operation(isLastAttempt && changesPool(each) ? each.asBlind() : each);
     }
     if (!isLastAttempt) {
-      // Setting one dimension is blind by itself.
+      // Setting one dimension or a label is blind by itself.
       operations.stream()
           .filter(this::changesPool)
           .map(Operation::key)
@@ -242,6 +242,7 @@ public final class GuardedWriter {
     return switch (operation) {
       case Operation.ResizePool _,
           Operation.SetCapacity _,
+          Operation.LabelPool _,
           Operation.ClosePool _,
           Operation.OpenPool _ ->
           KeyContent.pool(expected.get(operation.key())) != null;

@@ -124,6 +124,7 @@ public record KeyContent(Stored stored, long lease, long ttlMillis) {
     Pool theirs = pool(other);
     return (own != null && theirs != null)
         ? own.capacity().equals(theirs.capacity())
+            && own.labels().equals(theirs.labels())
             && own.isClosed() == theirs.isClosed()
             && own.isName() == theirs.isName()
         : isSameAs(other);

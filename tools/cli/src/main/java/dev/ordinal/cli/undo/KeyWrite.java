@@ -131,6 +131,12 @@ record KeyWrite(KeyDifference difference, Map<Key, PoolPlan> plans) {
     Key key = difference.key();
     Pool old = KeyContent.pool(difference.before());
     List<Operation> all = new ArrayList<>();
+    Map<String, String> oldLabels = old == null ? Map.of() : old.labels();
+    // Old labels go first and new ones come last, so the pool stays within its limits.
+    Map<String, String> removed = without(oldLabels, pool.labels());
+    if (!removed.isEmpty()) {
+      all.add(Operation.unlabelPool(key, removed.keySet().toArray(String[]::new)));
+    }
     if (old == null) {
       all.add(Operation.createPool(key, pool.capacity()));
     } else if (!planOf(key).exceeded().isEmpty()) {
@@ -142,11 +148,22 @@ record KeyWrite(KeyDifference difference, Map<Key, PoolPlan> plans) {
     } else {
       all.add(Operation.resizePool(key, pool.capacity()));
     }
+    Map<String, String> added = without(pool.labels(), oldLabels);
+    if (!added.isEmpty()) {
+      all.add(Operation.labelPool(key, added));
+    }
     boolean wasClosed = old != null && old.isClosed();
     if (wasClosed != pool.isClosed()) {
       all.add(wasClosed ? Operation.openPool(key) : Operation.closePool(key));
     }
     return all;
+  }
+
+  private static Map<String, String> without(
+      Map<String, String> labels, Map<String, String> others) {
+    Map<String, String> rest = new TreeMap<>(labels);
+    others.forEach(rest::remove);
+    return rest;
   }
 
   private Tenure tenure(LongUnaryOperator rounding) {
@@ -202,6 +219,10 @@ record KeyWrite(KeyDifference difference, Map<Key, PoolPlan> plans) {
     long bytes = (long) size(content(difference.before())) + size(content(difference.after()));
     for (Operation operation : operations) {
       bytes += OVERHEAD_BYTES + 2L * operation.key().toBytes().length;
+      if (operation instanceof Operation.LabelPool(_, var labels, var removed)) {
+        // That also keeps a transaction within the limit on their number.
+        bytes += (long) OVERHEAD_BYTES * (labels.size() + removed.size());
+      }
     }
     for (Allocation each : KeyContent.allocations(difference.after())) {
       bytes += OVERHEAD_BYTES + each.pool().toBytes().length + each.amounts().toString().length();

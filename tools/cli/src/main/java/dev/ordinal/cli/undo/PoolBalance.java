@@ -4,6 +4,7 @@ import dev.ordinal.client.Allocation;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Pool;
+import dev.ordinal.client.internal.wire.PoolText;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,9 @@ final class PoolBalance {
 
   /** A row that will hold the key as a name. */
   private @Nullable Key namer;
+
+  /** The text of its labels before the differences, plus that of those after them. */
+  private int labelBytes;
 
   private long allocations;
   private boolean isWritten;
@@ -132,6 +136,7 @@ final class PoolBalance {
       allocations += pool.allocations();
       wasName = pool.isName();
       dimensions.addAll(pool.dimensions());
+      labelBytes += PoolText.terms(pool.labels()).length();
     }
     if (!isWritten) {
       target = KeyContent.unlessName(present);
@@ -141,6 +146,7 @@ final class PoolBalance {
     Pool next = KeyContent.pool(target);
     if (next != null) {
       dimensions.addAll(next.dimensions());
+      labelBytes += PoolText.terms(next.labels()).length();
     }
     dimensions.addAll(use.keySet());
     dimensions.addAll(reserving.keySet());
@@ -228,6 +234,7 @@ final class PoolBalance {
   PoolPlan plan() {
     int bytes =
         key.toBytes().length
+            + labelBytes
             + TERM_BYTES_MAX
             + dimensions.stream().mapToInt(name -> 2 * name.length() + TERM_BYTES_MAX).sum()
             + Stream.concat(standing.keySet().stream(), reserving.keySet().stream())

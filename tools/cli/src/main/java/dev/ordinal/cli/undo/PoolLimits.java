@@ -4,11 +4,12 @@ import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Pool;
+import dev.ordinal.client.internal.wire.PoolText;
 import java.util.stream.Collectors;
 
 /** The limits of pools and allocations. An import checks them before it writes anything. */
 public final class PoolLimits {
-  /** Of the key of a pool and the text of its capacity. */
+  /** Of the key of a pool and the texts of its capacity and its labels. */
   private static final int POOL_BYTES_MAX = 2048;
 
   private PoolLimits() {}
@@ -28,8 +29,9 @@ public final class PoolLimits {
         pool.dimensions().stream()
             .map(name -> name + "=" + pool.capacity().get(name))
             .collect(Collectors.joining(" "));
-    require(
-        key, "bytes of key and capacity", key.toBytes().length + capacity.length(), POOL_BYTES_MAX);
+    require(key, "labels", pool.labels().size(), Pool.LABELS_MAX);
+    int bytes = key.toBytes().length + capacity.length() + PoolText.terms(pool.labels()).length();
+    require(key, "bytes of key, capacity and labels", bytes, POOL_BYTES_MAX);
   }
 
   private static void require(Key key, String what, int count, int allowed) {

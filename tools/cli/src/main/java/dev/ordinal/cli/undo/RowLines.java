@@ -7,6 +7,7 @@ import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.Operation;
 import dev.ordinal.client.Value;
 import dev.ordinal.client.internal.wire.PoolText;
 import dev.ordinal.common.Printable;
@@ -170,7 +171,7 @@ public final class RowLines {
           "%s is a row of the access rules or of an election, and cannot be imported"
               .formatted(key));
     }
-    Stored stored = stored(line);
+    Stored stored = stored(key, line);
     if (ExpiringKeys.isLock(stored.content())) {
       throw new IllegalArgumentException(
           "%s is a held lock, which would never be released; remove this line".formatted(key));
@@ -203,7 +204,7 @@ public final class RowLines {
     return OptionalLong.of(millis);
   }
 
-  private static Stored stored(JsonNode line) {
+  private static Stored stored(Key key, JsonNode line) {
     if (line.has("value")) {
       Stored value = Stored.of(Value.of(bytes(line.get("value"), "the value")));
       return line.has("allocations") ? value.holding(allocations(line.get("allocations"))) : value;
@@ -211,7 +212,7 @@ public final class RowLines {
     if (line.has("allocations")) {
       throw new IllegalArgumentException("only a line with a value can have allocations");
     }
-    return line.has("pool") ? pool(line.get("pool")) : Stored.of(counter(line.get("counter")));
+    return line.has("pool") ? pool(key, line.get("pool")) : Stored.of(counter(line.get("counter")));
   }
 
   private static List<Allocation> allocations(JsonNode list) {
@@ -248,12 +249,19 @@ public final class RowLines {
   }
 
   /** The store computes the use from the rows. The stated use only bounds an overcommitment. */
-  private static Stored pool(JsonNode pool) {
+  private static Stored pool(Key key, JsonNode pool) {
     requireOnly(
         pool,
         "a pool",
         List.of(
-            "capacity", "used", "reserved", "allocations", "closed", "overcommitted", "exclusive"));
+            "capacity",
+            "used",
+            "reserved",
+            "labels",
+            "allocations",
+            "closed",
+            "overcommitted",
+            "exclusive"));
     Amounts capacity = amounts(pool, "capacity");
     Amounts used = amountsIfAny(pool, "used");
     Amounts reserved = amountsIfAny(pool, "reserved");
@@ -271,16 +279,32 @@ public final class RowLines {
       throw new IllegalArgumentException(
           "a pool needs 'allocations' as 0 or more, but it is " + allocations);
     }
-    boolean isClosed = flag(pool, "a pool", "closed");
+    var settings = new PoolText.Settings(labels(key, pool), flag(pool, "a pool", "closed"));
     if (!flag(pool, "a pool", "exclusive")) {
       return Stored.ofPool(
-          PoolText.write(capacity, Amounts.of(use), reserved, allocations, isClosed));
+          PoolText.write(capacity, Amounts.of(use), reserved, allocations, settings));
     }
     if (!capacity.equals(Amounts.NONE) || !used.equals(Amounts.NONE)) {
       throw new IllegalArgumentException(
           "a pool with 'exclusive' is a name, so its 'capacity' and 'used' must be {}");
     }
+    if (!settings.labels().isEmpty()) {
+      throw new IllegalArgumentException("a pool with 'exclusive' is a name, which has no 'labels'");
+    }
     return Stored.ofPool(PoolText.NAME);
+  }
+
+  private static Map<String, String> labels(Key key, JsonNode pool) {
+    JsonNode node = pool.path("labels");
+    if (pool.has("labels") && !(node.isObject() && node.valueStream().allMatch(JsonNode::isString))) {
+      throw new IllegalArgumentException(
+          "'labels' must be a JSON object of strings, such as {\"zone\": \"a\"}, but is "
+              + JsonInput.shown(node));
+    }
+    Map<String, String> labels = new HashMap<>();
+    node.propertyNames().forEach(name -> labels.put(name, node.get(name).stringValue()));
+    Operation _ = Operation.labelPool(key, labels); // It refuses invalid names and values.
+    return labels;
   }
 
   private static boolean flag(JsonNode parent, String what, String field) {

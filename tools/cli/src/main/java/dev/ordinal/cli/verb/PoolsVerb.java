@@ -13,6 +13,7 @@ import dev.ordinal.client.Pool;
 import dev.ordinal.client.Row;
 import dev.ordinal.terminal.Table;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -55,7 +56,8 @@ public final class PoolsVerb extends StoreVerb {
     Table table =
         listsAllocations
             ? new Table("POOL", "ROW", "AMOUNTS")
-            : new Table("POOL", "STATE", "ALLOCATIONS", "DIMENSION", "USED", "CAPACITY");
+            : new Table(
+                "POOL", "STATE", "ALLOCATIONS", "DIMENSION", "USED", "RESERVED", "CAPACITY", "LABELS");
     try (Stream<Row> scanned = client.snapshot().scan(RowComparison.under(prefix))) {
       Stream<Row> pools = scanned.filter(Row::isPool);
       if (listsAllocations) {
@@ -83,18 +85,25 @@ public final class PoolsVerb extends StoreVerb {
       return;
     }
     Pool pool = row.pool();
+    String labels =
+        pool.labels().entrySet().stream()
+            .map(label -> label.getKey() + "=" + label.getValue())
+            .collect(Collectors.joining(","));
     if (pool.dimensions().isEmpty()) {
-      table.row(row.key(), state(pool), pool.allocations(), "-", "-", "-");
+      table.row(row.key(), state(pool), pool.allocations(), "-", "-", "-", "-", labels);
     }
     for (String name : pool.dimensions()) {
       long reserved = pool.reserved().get(name);
       table.row(
           row.key(),
-          state(pool) + (reserved == 0 ? "" : ",reserved=" + reserved),
+          state(pool),
           pool.allocations(),
           name,
-          pool.used().get(name),
-          pool.capacity().get(name));
+          pool.used().get(name) - reserved,
+          reserved,
+          pool.capacity().get(name),
+          labels);
+      labels = ""; // Only a pool's first line has them.
     }
     printIfFull(table, out);
   }

@@ -124,6 +124,8 @@ class TransactionFileTest {
             {'key': 'k', 'createCounter': {'value': 0, 'low': 0, 'high': 0}},
             {'key': 'k', 'setBounds': {'low': 0, 'high': 0}},
             {'key': 'k', 'createPool': {'cpu': 1}}, {'key': 'k', 'resizePool': {'cpu': 1}},
+            {'key': 'k', 'createPool': {}, 'labels': {'zone': 'a'}},
+            {'key': 'k', 'labelPool': {'zone': 'a'}}, {'key': 'k', 'unlabelPool': ['zone']},
             {'key': 'k', 'closePool': true}, {'key': 'k', 'openPool': true},
             {'key': 'k', 'setCapacity': {'dimension': 'cpu', 'amount': 1}},
             {'key': 'k', 'deleteHolders': 't'}]},
@@ -151,6 +153,8 @@ class TransactionFileTest {
     refuses("{\"policy\": \"MOST\", \"groups\": []}", "policy must be one of", "INCREMENTAL");
     refuses("[]", "one JSON object");
     refusesOperation("\"put\": \"v\", \"add\": 1", "operation on k", "exactly one", "2");
+    refusesOperation("\"resizePool\": {}, \"labels\": {}", "\"labels\" on k", "createPool");
+    refusesOperation("\"labelPool\": {\"zone\": \"\"}", "label zone", "1 to 63");
     refusesOperation("\"delete\": false", "operation on k", "exactly one", "0");
     refusesOperation("\"blind\": true", "operation on k", "exactly one", "0");
     refusesOperation(
