@@ -123,8 +123,9 @@ final class ServerCommand implements Callable<Integer> {
       paramLabel = "PREFIX",
       split = ",",
       description =
-          "Up to 16 prefixes. The metrics show the total use and capacity of the resource pools"
-              + " under each. An empty list turns these metrics off.")
+          "Up to 16 prefixes. The metrics show the total use, reservations and capacity of the"
+              + " resource pools under each. With a final *, as in quota/*, they show every pool"
+              + " by itself. An empty list turns these metrics off.")
   private List<String> poolMetrics = List.of();
 
   @Mixin private EtcdOptions etcd = new EtcdOptions();

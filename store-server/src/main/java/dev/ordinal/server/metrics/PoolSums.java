@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** The use and capacity of some pools, by dimension. */
+/** The use, reservations and capacity of some pools, by dimension. */
 final class PoolSums {
   /** Each dimension is a time series, and every device may have a dimension of its own. */
   static final int DIMENSIONS_MAX = 64;
@@ -17,17 +17,22 @@ final class PoolSums {
 
   private boolean hasAllDimensions = true;
 
-  /** Sums can exceed 64 bits. */
-  record Sum(double used, double capacity) {
+  /** Sums can exceed 64 bits. {@code used} does not include {@code reserved}. */
+  record Sum(double used, double reserved, double capacity) {
+    static Sum of(ResourcePool pool, int dimension) {
+      long reserved = pool.status().reserved().get(pool.name(dimension));
+      long used = pool.used(dimension) - reserved;
+      return new Sum((double) used, (double) reserved, (double) pool.capacity(dimension));
+    }
+
     Sum plus(Sum other) {
-      return new Sum(used + other.used, capacity + other.capacity);
+      return new Sum(used + other.used, reserved + other.reserved, capacity + other.capacity);
     }
   }
 
   void add(ResourcePool pool) {
     for (int i = 0; i < pool.dimensions(); i++) {
-      Sum own = new Sum((double) pool.used(i), (double) pool.capacity(i));
-      byDimension.merge(pool.name(i), own, Sum::plus);
+      byDimension.merge(pool.name(i), Sum.of(pool, i), Sum::plus);
       if (byDimension.size() > DIMENSIONS_MAX) {
         byDimension.pollLastEntry();
         hasAllDimensions = false;

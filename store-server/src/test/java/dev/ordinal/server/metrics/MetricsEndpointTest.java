@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.proto.store.v1.Guard;
+import dev.ordinal.proto.store.v1.Operation;
 import dev.ordinal.proto.store.v1.Policy;
 import dev.ordinal.proto.store.v1.Transaction;
 import dev.ordinal.server.net.HostPort;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -41,7 +43,8 @@ class MetricsEndpointTest {
 
   @BeforeAll
   void start(@TempDir Path folder) {
-    cluster = TestCluster.start(folder, 2, config -> config.withPoolMetrics(List.of("node/")));
+    List<String> prefixes = List.of("node/", "tenant/", "tenant/*", "wide/*");
+    cluster = TestCluster.start(folder, 2, config -> config.withPoolMetrics(prefixes));
   }
 
   @AfterAll
@@ -96,10 +99,58 @@ class MetricsEndpointTest {
     assertThat(figure(leader, "ordinal_group_refusals_total{kind=\"pool_exhausted\"}"))
         .isEqualTo(49);
     assertThat(figure(leader, "ordinal_refusals_total{kind=\"pool_exhausted\"}")).isZero();
-    String labels = "{dimension=\"cpu\",prefix=\"node/\"}";
+    String labels = "{dimension=\"cpu\",pool=\"\",prefix=\"node/\"}";
     assertThat(figure(leader, "ordinal_pool_used" + labels)).isEqualTo(3);
     assertThat(figure(leader, "ordinal_pool_capacity" + labels)).isEqualTo(8);
     assertThat(figure(leader, "ordinal_pool_sums_complete{prefix=\"node/\"}")).isEqualTo(1);
+  }
+
+  @Test
+  void eachQuotaShowsItsUseApartFromItsReservation() {
+    int leader = cluster.awaitLeader();
+    var reservation = Requests.allocate("waits", "gpu=1000", "tenant/a").toBuilder();
+    reservation.getAllocateBuilder().getDemandsBuilder(0).setReserving(true);
+    reservation.getAllocateBuilder().getPutBuilder().setTtlMillis(3_600_000);
+    Transaction.Builder tenants =
+        transaction(
+            Requests.createPool("tenant/a", "gpu=8000"),
+            Requests.createPool("tenant/b", "gpu=100"),
+            Requests.allocate("runs/a", "gpu=7250", "tenant/a"),
+            Requests.allocate("runs/b", "gpu=50", "tenant/b"),
+            reservation.build());
+
+    var _ = cluster.stub(leader).commit(commit(tenants));
+
+    assertThat(get(leader, "/metrics").body().replace('"', '\'').lines())
+        .contains(
+            "ordinal_pool_used{dimension='gpu',pool='tenant/a',prefix='tenant/*'} 7250.0",
+            "ordinal_pool_reserved{dimension='gpu',pool='tenant/a',prefix='tenant/*'} 1000.0",
+            "ordinal_pool_capacity{dimension='gpu',pool='tenant/a',prefix='tenant/*'} 8000.0",
+            "ordinal_pool_used{dimension='gpu',pool='tenant/b',prefix='tenant/*'} 50.0",
+            "ordinal_pool_used{dimension='gpu',pool='',prefix='tenant/'} 7300.0",
+            "ordinal_pool_reserved{dimension='gpu',pool='',prefix='tenant/'} 1000.0",
+            "ordinal_pool_sums_complete{prefix='tenant/*'} 1.0");
+  }
+
+  @Test
+  void theSeriesOfSinglePoolsAreBoundedAndEndWithTheirPools() {
+    int leader = cluster.awaitLeader();
+    Operation[] pools =
+        IntStream.rangeClosed(0, PoolMeters.SINGLE_DIMENSIONS_MAX)
+            .mapToObj(i -> Requests.createPool("wide/" + i, "cpu=1"))
+            .toArray(Operation[]::new);
+    var _ = cluster.stub(leader).commit(commit(transaction(pools)));
+
+    List<String> lines = get(leader, "/metrics").body().lines().toList();
+    assertThat(lines).contains("ordinal_pool_sums_complete{prefix=\"wide/*\"} 0.0");
+    assertThat(lines)
+        .filteredOn(line -> line.startsWith("ordinal_pool_used{") && line.contains("*"))
+        .hasSize(PoolMeters.SINGLE_DIMENSIONS_MAX);
+
+    Operation.Builder deletion = Operation.newBuilder().setKey(bytes("wide/"));
+    deletion.getDeleteRangeBuilder().setEnd(bytes("wide0"));
+    var _ = cluster.stub(leader).commit(commit(transaction(deletion.build())));
+    assertThat(get(leader, "/metrics").body()).doesNotContain("pool=\"wide/");
   }
 
   @Test

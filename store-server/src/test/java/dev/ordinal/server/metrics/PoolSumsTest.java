@@ -18,6 +18,6 @@ class PoolSumsTest {
     assertThat(sums.hasAllDimensions()).isFalse();
     assertThat(sums.byDimension())
         .hasSize(PoolSums.DIMENSIONS_MAX)
-        .containsEntry("memory", new PoolSums.Sum(200, 100 * 0x1p63));
+        .containsEntry("memory", new PoolSums.Sum(200, 0, 100 * 0x1p63));
   }
 }
