@@ -77,6 +77,16 @@ public final class CommandEncoder {
     return message.build().toByteArray();
   }
 
+  /**
+   * The command as the commit pipeline takes it from a client, with nothing but the transaction.
+   */
+  public static byte[] encodeSent(Transaction transaction) {
+    return dev.ordinal.proto.store.v1.Command.newBuilder()
+        .setTransaction(encode(transaction))
+        .build()
+        .toByteArray();
+  }
+
   /** Protobuf merges the fields of concatenated messages. */
   private static byte[] withJudgedAt(byte[] command, long order) {
     return dev.ordinal.proto.store.v1.Command.newBuilder()

@@ -24,6 +24,7 @@ public enum Demand {
       "ordinal.store.v1.Store/Read",
       "ordinal.store.v1.Store/ReadStream",
       "ordinal.store.v1.Store/ListHolders",
+      "ordinal.store.v1.Placer/ListWaiting",
       "ordinal.store.v1.Lease/Trace"),
   SUBSCRIBE(
       "`subscribe` on each prefix; without prefixes on all keys",
@@ -33,6 +34,10 @@ public enum Demand {
           + " pool; own session and leases",
       "ordinal.store.v1.Store/Commit",
       "ordinal.store.v1.Store/CommitStream"),
+  PLACE(
+      "`allocate` on the machines' prefixes, on named pools, and on the fixed beginning of each"
+          + " template; `write` on the rows of tasks and reservations; else as for a transaction",
+      "ordinal.store.v1.Placer/Place"),
   OWN_SESSION(
       "own session", "ordinal.store.v1.Store/CloseSession", "ordinal.store.v1.Store/QueryOutcome"),
   OWN_LEASES(

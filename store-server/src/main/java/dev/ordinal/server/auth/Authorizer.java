@@ -301,10 +301,10 @@ public final class Authorizer {
     }
   }
 
-  /** Throws unless the author may make this {@code change} to the rules. */
-  public void requireRightToRules(@Nullable AuthorizedCall author, Transaction change) {
+  /** Throws unless the author has these rights, and may use these leases. */
+  public void requireRights(@Nullable AuthorizedCall author, TransactionNeeds needs) {
     if (isEnforced()) {
-      requireNeeds(authenticated(author), TransactionNeeds.of(change));
+      requireNeeds(authenticated(author), needs);
     }
   }
 

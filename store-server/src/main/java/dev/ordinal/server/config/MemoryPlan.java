@@ -71,6 +71,11 @@ public record MemoryPlan(long totalMib) {
     return low;
   }
 
+  /** The most that the placer may hold. It fits between the heap's usual size and its limit. */
+  public long placerBytes() {
+    return (heapMaxMib() << 20) / 4;
+  }
+
   /** The memory limits for client connections. */
   public MemoryLimits clients() {
     MemoryLimits heap = isLarge() ? MemoryLimits.LARGE : MemoryLimits.SMALL;

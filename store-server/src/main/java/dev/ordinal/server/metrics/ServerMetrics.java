@@ -9,6 +9,7 @@ import dev.ordinal.server.forward.WriteFigures;
 import dev.ordinal.server.outbound.Outbound;
 import dev.ordinal.server.replica.AppliedSlot;
 import dev.ordinal.server.replica.StoreReplica;
+import dev.ordinal.server.rpc.place.PlacerHost;
 import dev.ordinal.server.rpc.subscribe.PoolFeed;
 import dev.ordinal.server.status.ReplicaFacts;
 import io.micrometer.core.instrument.Counter;
@@ -171,6 +172,11 @@ public final class ServerMetrics implements AutoCloseable {
     FunctionCounter.builder("ordinal.pool.watch.fallbacks", feed, PoolFeed::fallbacks)
         .description("Watches that got records, because their pools exceeded the memory for them")
         .register(registry);
+  }
+
+  /** Publishes the placer's calls. */
+  public void placer(PlacerHost host) {
+    PlacerMeters.register(registry, host);
   }
 
   /** Publishes the calls of etcd's API. */

@@ -4,6 +4,7 @@ import dev.ordinal.proto.admin.v1.AccessGrpc;
 import dev.ordinal.proto.admin.v1.AdminGrpc;
 import dev.ordinal.proto.store.v1.CommitReplyFrame;
 import dev.ordinal.proto.store.v1.LeaseGrpc;
+import dev.ordinal.proto.store.v1.PlacerGrpc;
 import dev.ordinal.proto.store.v1.RetentionGrpc;
 import dev.ordinal.proto.store.v1.StoreGrpc;
 import dev.ordinal.server.api.StoreApi;
@@ -27,6 +28,7 @@ import dev.ordinal.server.rpc.lease.KeepAliveBatcher;
 import dev.ordinal.server.rpc.lease.LeaseService;
 import dev.ordinal.server.rpc.lease.SessionCalls;
 import dev.ordinal.server.rpc.lease.TraceCalls;
+import dev.ordinal.server.rpc.place.PlacerHost;
 import dev.ordinal.server.rpc.read.HolderCalls;
 import dev.ordinal.server.rpc.read.MomentCalls;
 import dev.ordinal.server.rpc.read.PageReader;
@@ -56,6 +58,7 @@ public final class ClientServices {
   private final StoreApi store;
   private final CommitPipeline commits;
   private final RpcCall.Backend backend;
+  private final PlacerHost placer;
 
   /**
    * The threads that the services use.
@@ -85,6 +88,12 @@ public final class ClientServices {
     this.commits = commits;
     Replies replies = new Replies(threads.failStop);
     this.backend = new RpcCall.Backend(store, access, leaders, threads.pool, replies);
+    this.placer = new PlacerHost(backend, replica, facts.config().memory().placerBytes());
+  }
+
+  /** It has a thread, so its owner must close it. */
+  public PlacerHost placer() {
+    return placer;
   }
 
   public List<ServerServiceDefinition> all() {
@@ -94,6 +103,10 @@ public final class ClientServices {
     AccessService rules = new AccessService(replica.journal(), access);
     return List.of(
         storeService(),
+        service(
+            PlacerGrpc.getServiceDescriptor(),
+            stream(inBytes(PlacerGrpc.getPlaceMethod()), placer::open),
+            route(PlacerGrpc.getListWaitingMethod(), placer::list)),
         new BackupService(backend, facts.folder(), threads.timer).bindService(),
         service(
             LeaseGrpc.getServiceDescriptor(),

@@ -10,7 +10,6 @@ import dev.ordinal.consensus.driver.DriverContext;
 import dev.ordinal.consensus.driver.Halt;
 import dev.ordinal.consensus.driver.Member;
 import dev.ordinal.consensus.driver.ReplicaDriver;
-import dev.ordinal.consensus.log.Identity;
 import dev.ordinal.consensus.quorum.Configuration;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.proto.peer.v1.DiskReport;
@@ -47,7 +46,6 @@ import dev.ordinal.server.net.HostPort;
 import dev.ordinal.server.net.Listener;
 import dev.ordinal.server.net.NodeAddress;
 import dev.ordinal.server.outbound.Outbound;
-import dev.ordinal.server.peer.BootHistory;
 import dev.ordinal.server.peer.PeerIdentity;
 import dev.ordinal.server.peer.PeerNetwork;
 import dev.ordinal.server.peer.RequiredLevel;
@@ -62,6 +60,7 @@ import dev.ordinal.server.rpc.auth.ConnectionQuota;
 import dev.ordinal.server.rpc.call.ReadPool;
 import dev.ordinal.server.rpc.call.Replies;
 import dev.ordinal.server.rpc.limit.RequestLimiter;
+import dev.ordinal.server.rpc.place.PlacerHost;
 import dev.ordinal.server.rpc.subscribe.FeedThread;
 import dev.ordinal.server.status.ReplicaFacts;
 import io.grpc.ServerInterceptors;
@@ -74,6 +73,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
@@ -123,6 +123,9 @@ public final class StoreServer implements AutoCloseable {
   private final Listener clientPort;
   private final @Nullable EtcdPort etcdPort;
 
+  /** Null while consensus starts, which may already observe a leader. */
+  private volatile @Nullable PlacerHost placer;
+
   /**
    * Starts a server on a formatted directory.
    *
@@ -149,7 +152,7 @@ public final class StoreServer implements AutoCloseable {
       outbound = opened(new Outbound(loops.timer(), Outbound.PATIENCE, config.memory().clients()));
       ClientServices.Threads threads = threads();
       access = new Authorizer(folder.journal(), config.shares());
-      PeerIdentity identity = identity();
+      PeerIdentity identity = OwnIdentity.of(folder, config, endpoints.address(), required);
       snapshots =
           opened(new SnapshotExchange(folder, identity, config, this::peerAddress, restarter));
       states = new StateWatch(config.node().number(), folder.configuration(), restarter, halt);
@@ -280,26 +283,6 @@ public final class StoreServer implements AutoCloseable {
         .forEach(TlsCredentials::warnOfExpiry);
   }
 
-  private PeerIdentity identity() {
-    Identity owner = folder.identity();
-    PeerIdentity.Disk disk =
-        new PeerIdentity.Disk(
-            owner.incarnation(),
-            BootHistory.note(
-                folder.bootHistory(), folder.log().boot(), folder.recovered().writeGroup()),
-            folder.profile().label());
-    EtcdSettings etcd = config.etcd();
-    boolean tls = config.tls().clients().credentials() != null;
-    return new PeerIdentity(
-        owner.clusterId(),
-        owner.historyId(),
-        config.node().number(),
-        disk,
-        endpoints.address(),
-        required,
-        etcd == null ? "" : etcd.url(endpoints.address().clients(), tls));
-  }
-
   private FeatureLevel level() {
     return folder.journal().head().settings().level();
   }
@@ -358,6 +341,8 @@ public final class StoreServer implements AutoCloseable {
   }
 
   private Listener clientPort(ClientServices own) {
+    placer = opened(own.placer());
+    metrics.placer(own.placer());
     RequestLimiter limiter = new RequestLimiter(config.clientLimits().streamCredit());
     AccessInterceptor gate = new AccessInterceptor(access);
     HistoryFence fence = new HistoryFence(folder.identity().historyId());
@@ -436,6 +421,7 @@ public final class StoreServer implements AutoCloseable {
     metrics.observed(observation);
     if (observation instanceof Observation.LeaderChanged(int node) && node != 0) {
       leaderChanges.incrementAndGet();
+      Optional.ofNullable(placer).ifPresent(PlacerHost::noteNewLeader);
     }
     if (observation instanceof Observation.ConfigurationChanged(Configuration now, boolean _)) {
       peers.configure(now);
@@ -467,6 +453,7 @@ public final class StoreServer implements AutoCloseable {
     if (etcdPort != null) {
       etcdPort.drain();
     }
+    Optional.ofNullable(placer).ifPresent(PlacerHost::close);
     clientPort.drain();
     closeAll();
   }

@@ -17,6 +17,7 @@ import dev.ordinal.server.access.RequiredRight;
 import dev.ordinal.server.access.Revocations;
 import dev.ordinal.server.access.Rule;
 import dev.ordinal.server.access.RuleChange;
+import dev.ordinal.server.access.TransactionNeeds;
 import dev.ordinal.server.auth.AccessPolicy;
 import dev.ordinal.server.auth.AuthorizedCall;
 import dev.ordinal.server.auth.Authorizer;
@@ -69,7 +70,8 @@ public final class AccessService {
     AccessPolicy policy = access.policy();
     ChangeRequest resolved = new ChangeRequest(request, policy);
     RuleChange change = resolved.change();
-    access.requireRightToRules(call.caller(), Transaction.blind(change.requestedWrites()));
+    access.requireRights(
+        call.caller(), TransactionNeeds.of(Transaction.blind(change.requestedWrites())));
     ChangeAccessReply.Builder reply = report(change).addAllSkippedKeys(resolved.skippedKeys());
     requireAdministrator(change, subject(call));
     if (!request.getForce()) {

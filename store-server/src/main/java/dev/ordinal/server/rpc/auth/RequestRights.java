@@ -4,6 +4,7 @@ import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.proto.store.v1.LeaseTraceRequest;
 import dev.ordinal.proto.store.v1.ListHoldersRequest;
+import dev.ordinal.proto.store.v1.ListWaitingRequest;
 import dev.ordinal.proto.store.v1.ReadRequest;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
 import dev.ordinal.server.access.Demand;
@@ -24,12 +25,16 @@ final class RequestRights {
           switch (request) {
             case ListHoldersRequest holders ->
                 List.of(new RequiredRight(Right.READ, ReadQuery.range(holders.getRange())));
+            case ListWaitingRequest waiting ->
+                List.of(
+                    new RequiredRight(
+                        Right.READ, KeyRange.under(ReadQuery.key(waiting.getPrefix()))));
             case LeaseTraceRequest trace -> read(ReadQuery.keys(trace.getKeysList()));
             default -> read((ReadRequest) request);
           };
       case SUBSCRIBE -> subscribe((SubscribeRequest) request);
       case ADMINISTRATOR -> List.of(RequiredRight.ADMINISTRATOR);
-      case NOTHING, SOME_RIGHT, TRANSACTION, GRANTED, OWN_SESSION, OWN_LEASES -> List.of();
+      case NOTHING, SOME_RIGHT, TRANSACTION, PLACE, GRANTED, OWN_SESSION, OWN_LEASES -> List.of();
     };
   }
 

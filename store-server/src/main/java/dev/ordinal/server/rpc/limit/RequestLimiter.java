@@ -8,6 +8,7 @@ import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.proto.store.v1.CommitFrame;
 import dev.ordinal.proto.store.v1.KeepAliveRequest;
 import dev.ordinal.proto.store.v1.LeaseTraceRequest;
+import dev.ordinal.proto.store.v1.PlacerGrpc;
 import dev.ordinal.proto.store.v1.ReadRequest;
 import dev.ordinal.proto.store.v1.StoreGrpc;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
@@ -69,6 +70,7 @@ public final class RequestLimiter extends ServerStreamTracer.Factory {
       Map.of(
           StoreGrpc.getCommitMethod().getFullMethodName(), BYTES_MAX,
           StoreGrpc.getCommitStreamMethod().getFullMethodName(), BYTES_MAX,
+          PlacerGrpc.getPlaceMethod().getFullMethodName(), BYTES_MAX,
           StoreGrpc.getReadMethod().getFullMethodName(), BYTES_MAX,
           StoreGrpc.getReadStreamMethod().getFullMethodName(), BYTES_MAX,
           StoreGrpc.getSubscribeMethod().getFullMethodName(), SUBSCRIBE_BYTES_MAX);
