@@ -75,15 +75,16 @@ final class CallBook {
 
   /** A placement that cannot be undone is still reported, so its future waits for the answer. */
   void withdrawAll() {
+    OrdinalException closed = Answers.closed();
     for (SentCall known : sent.values()) {
       if (!known.isWithdrawn) {
         withdraw(known);
       }
       if (known.call.isReversible()) {
-        known.call.fail(Answers.closed());
+        known.call.fail(closed);
       }
     }
-    unsent.forEach(call -> call.fail(Answers.closed()));
+    unsent.forEach(call -> call.fail(closed));
     unsent.clear();
   }
 

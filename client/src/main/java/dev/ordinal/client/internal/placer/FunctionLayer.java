@@ -274,6 +274,7 @@ final class FunctionLayer {
     if (opened != null) {
       opened.close();
     }
-    left.forEach(call -> call.fail(Answers.closed()));
+    OrdinalException closed = Answers.closed();
+    left.forEach(call -> call.fail(closed));
   }
 }

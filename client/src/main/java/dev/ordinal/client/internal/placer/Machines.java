@@ -112,12 +112,13 @@ final class Machines {
   private List<Key> best(List<Key> candidates, Task task, ToDoubleBiFunction<Key, Pool> ranking) {
     List<Key> best = new ArrayList<>(PREFERRED_MAX + 1);
     double[] ranks = new double[PREFERRED_MAX + 1];
+    Predicate<Map<String, String>> selector = Selector.parse(task.selector());
     int count = candidates.size();
     int first = count == 0 ? 0 : random.nextInt(count);
     for (int i = 0; i < count; i++) {
       Key machine = candidates.get((first + i) % count);
       PoolState pool = has(machine) ? pool(machine) : null;
-      if (pool != null && pool.fits(task.size())) {
+      if (pool != null && pool.fits(task.size()) && selector.test(pool.labels())) {
         insert(machine, ranking.applyAsDouble(machine, pool), best, ranks);
       }
     }
