@@ -9,12 +9,14 @@ import dev.ordinal.cli.verb.GetVerb;
 import dev.ordinal.cli.verb.ImportVerb;
 import dev.ordinal.cli.verb.JournalVerb;
 import dev.ordinal.cli.verb.MemberVerb;
+import dev.ordinal.cli.verb.PlaceVerb;
 import dev.ordinal.cli.verb.PoolsVerb;
 import dev.ordinal.cli.verb.PutVerb;
 import dev.ordinal.cli.verb.RevertVerb;
 import dev.ordinal.cli.verb.ScanVerb;
 import dev.ordinal.cli.verb.StatusVerb;
 import dev.ordinal.cli.verb.TxnVerb;
+import dev.ordinal.cli.verb.WaitingVerb;
 import dev.ordinal.cli.verb.WatchVerb;
 import dev.ordinal.client.internal.tls.TlsWarmUp;
 import dev.ordinal.terminal.CommandLines;
@@ -51,6 +53,8 @@ public final class OrdinalMain {
           Map.entry("delete", DeleteVerb.class),
           Map.entry("scan", ScanVerb.class),
           Map.entry("pools", PoolsVerb.class),
+          Map.entry("place", PlaceVerb.class),
+          Map.entry("waiting", WaitingVerb.class),
           Map.entry("txn", TxnVerb.class),
           Map.entry("watch", WatchVerb.class),
           Map.entry("journal", JournalVerb.class),
@@ -98,7 +102,7 @@ public final class OrdinalMain {
     }
   }
 
-  /** Returns whether the command may change the store. */
+  /** Returns whether the command may change the store, and has no hook of its own for Ctrl-C. */
   static boolean mayWrite(ParseResult parsed) {
     CommandLine verb = parsed.asCommandLineList().getLast();
     if (!parsed.hasSubcommand() || verb.getParseResult().matchedOptionValue("--dry-run", false)) {
