@@ -26,7 +26,7 @@ final class LimitNumbers {
   LimitNumbers() throws IOException {
     ClassPath path = ClassPath.from(LimitNumbers.class.getClassLoader());
     classes =
-        Stream.of("server", "journal", "consensus", "batch", "manager.catalog")
+        Stream.of("server", "journal", "placer", "consensus", "batch", "manager.catalog")
             .flatMap(module -> path.getTopLevelClassesRecursive("dev.ordinal." + module).stream())
             .toList();
   }
