@@ -138,7 +138,7 @@ async def test_closing_the_client_ends_what_is_still_open(client: AsyncClient) -
     )
     await client.get("t/a")
     await client.close()
-    assert [type(each) for each in await waits] == [StoreError, StoreError]
+    assert all(isinstance(each, StoreError) and "closed" in str(each) for each in await waits)
     assert lease.lost.is_set()
     with pytest.raises(StoreError, match="closed"):
         await client.get("t/a")
@@ -158,6 +158,18 @@ async def test_a_task_waits_with_a_reservation_that_a_cancellation_ends(client: 
         await anext(reservations)
         await client.delete("t/old")
         assert (await waiting).machine == b"t/node"
+
+
+@asynchronous
+async def test_it_takes_the_options_of_a_gang_and_a_ranking(client: AsyncClient) -> None:
+    for name in "abc":
+        await client.commit(Transaction().create_pool(f"t/node/{name}", {"cpu": 8}))
+    async with client.placer("t/node/") as placer:
+        gang = [Task(f"t/task/{n}", "", {"cpu": 1}, where=lambda node: node != b"t/node/a") for n in range(2)]
+        placed = await placer.place(*gang, apart=True, priority=1)
+        assert sorted(pools[0] for pools in placed.placements.values()) == [b"t/node/b", b"t/node/c"]
+        emptiest = Task("t/task/2", "", {"cpu": 1}, rank=lambda _, pool: pool.used["cpu"])
+        assert (await placer.place(emptiest)).machine == b"t/node/a"
 
 
 @asynchronous

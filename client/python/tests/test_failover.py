@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from ordinal.store import AsyncClient, Client, Task, Transaction
+from ordinal.store import AsyncClient, AsyncPlacer, Client, Task, Transaction
 from ordinal.store._wire import message
 
 pytestmark = [
@@ -33,9 +33,26 @@ async def kill_leader(client: AsyncClient) -> None:
     os.kill(int(processes[str(status.node)]), signal.SIGKILL)
 
 
+async def keep_placing(placer: AsyncPlacer, killed: asyncio.Event) -> set[bytes]:
+    """Keeps calls on their way until the leader is dead. None may find its own task, and take it for another's."""
+    placed: set[bytes] = set()
+
+    async def place(caller: int) -> None:
+        for n in range(10_000):
+            result = await placer.place(Task(f"t/small/{caller}/{n}", "", {"memory": 1}))
+            assert result.row, result
+            placed.add(result.row)
+            if killed.is_set():
+                return
+
+    await asyncio.gather(*map(place, range(32)))
+    return placed
+
+
 async def run_jobs(client: AsyncClient) -> None:
     """Ends each task that the schedulers place. It kills the leader while jobs wait and commits are on their way."""
     setup = Transaction().create_counter("t/sum").create_pool("t/node", {"cpu": 1}).close_pool("t/node")
+    setup.create_pool("t/node2", {"memory": 2**40})
     for n in range(3):
         setup.create_pool(f"node/{n}", {"cpu": 8})
     for n in range(JOBS):
@@ -49,9 +66,12 @@ async def run_jobs(client: AsyncClient) -> None:
                 await client.delete(key)
                 if (ended := ended + 1) == JOBS // 4:
                     additions = [asyncio.create_task(client.add("t/sum", 1)) for _ in range(ADDITIONS)]
+                    placements = asyncio.create_task(keep_placing(placer, killed := asyncio.Event()))
                     await asyncio.wait(additions, return_when=asyncio.FIRST_COMPLETED)
                     await kill_leader(client)
+                    killed.set()
                     await asyncio.gather(*additions)
+                    assert await placements == {row.key async for row in client.scan("t/small/")}
         await client.commit(Transaction().open_pool("t/node"))
         assert await waiting and lease.is_held
     assert [row.counter.value async for row in client.scan("t/sum")] == [ADDITIONS]
@@ -62,7 +82,7 @@ def test_two_schedulers_and_an_asyncio_client_do_everything_once(client: Client)
     environment = os.environ | {"ORDINAL_ADDRESSES": addresses, "PYTHONPATH": os.pathsep.join(sys.path)}
 
     async def main() -> None:
-        async with asyncio.timeout(PATIENCE), AsyncClient(addresses, timeout=PATIENCE) as client:
+        async with asyncio.timeout(PATIENCE), AsyncClient(addresses.split(",")[0], timeout=PATIENCE) as client:
             await run_jobs(client)
 
     start = client.snapshot().order

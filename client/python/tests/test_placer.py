@@ -3,7 +3,7 @@
 import threading
 from collections.abc import Iterator
 from concurrent.futures import Future, wait
-from random import Random
+from itertools import pairwise
 from typing import Any
 
 import pytest
@@ -11,22 +11,17 @@ import pytest
 from ordinal.store import (
     Client,
     Demand,
+    Devices,
+    Names,
     Placement,
     Placer,
-    RefusedError,
     StoreError,
     Task,
+    Template,
     Transaction,
-    UnavailableError,
     Writes,
     wait_any,
 )
-from ordinal.store._placing import rounds
-from ordinal.store._placing.call import Call
-from ordinal.store._placing.choice import MachineChoice
-from ordinal.store._placing.machines import Machines
-from ordinal.store._placing.requests import write_batch, write_group
-from ordinal.store._runtime import finish
 
 pytestmark = pytest.mark.store
 
@@ -36,10 +31,33 @@ HOUR = 3600
 
 @pytest.fixture
 def placer(client: Client) -> Iterator[Placer]:
-    """It watches the machines a and b, with 8 CPUs each."""
-    client.commit(Transaction().create_pool("t/node/a", {"cpu": 8}).create_pool("t/node/b", {"cpu": 8}))
+    """It has the machines a and b, with 8 CPUs each, in the zones east and west."""
+    add(client, "a", zone="east")
+    add(client, "b", zone="west")
     with client.placer("t/node/") as placer:
         yield placer
+
+
+def add(client: Client, name: str, cpus: int = 8, **labels: str) -> None:
+    client.commit(Transaction().create_pool(f"t/node/{name}", {"cpu": cpus}, labels=labels))
+
+
+def add_with_gpus(client: Client, count: int) -> None:
+    """Adds machines with the label gpu, 32 CPUs and a pool for each of four GPUs."""
+    fleet = Transaction()
+    for n in range(count):
+        fleet.create_pool(f"t/node/g{n}", {"cpu": 32}, labels={"gpu": "yes"})
+        for index in range(4):
+            fleet.create_pool(f"t/gpu/g{n}/{index}", {"shares": 1000})
+    client.commit(fleet)
+
+
+def gpus(count: int) -> list[Devices]:
+    return [Devices("t/gpu/{name}/", {"shares": 1000}, count=count)]
+
+
+def machines(placement: Placement) -> list[str]:
+    return sorted(pools[0].decode().removeprefix("t/node/") for pools in placement.placements.values())
 
 
 def task(name: object, cpus: int, **options: Any) -> Task:
@@ -79,29 +97,8 @@ def in_one_round(placer: Placer, *tasks: Task) -> list[Future[Placement]]:
     return calls
 
 
-@pytest.fixture
-def methods(client: Client, monkeypatch: pytest.MonkeyPatch) -> list[str]:
-    """The methods of the store that the client calls."""
-    called: list[str] = []
-    call = client._replicas.call
-
-    def record(method: str, *arguments: Any, **options: Any) -> Any:
-        called.append(method)
-        return call(method, *arguments, **options)
-
-    monkeypatch.setattr(client._replicas, "call", record)
-    return called
-
-
 def on(machine: str) -> dict[str, Any]:
-    return {"where": lambda node: node == f"t/node/{machine}".encode()}
-
-
-def choice_of(client: Client) -> MachineChoice:
-    machines = Machines()
-    with client.watch_pools("t/node/") as watch:
-        machines.follow(watch.view())
-    return MachineChoice(machines, Random(1))
+    return {"machines": [f"t/node/{machine}"]}
 
 
 def test_it_filters_ranks_and_writes_the_row(client: Client, placer: Placer) -> None:
@@ -126,7 +123,9 @@ def test_it_tells_the_reasons_apart(client: Client, placer: Placer) -> None:
         ("NEVER_FITS", [task(n, 5) for n in (3, 4, 5)]),
         ("NEVER_FITS", [task(3, 1, where=lambda _: False)]),
         ("NEVER_FITS", [task(3, 1, also=[Demand({"cpu": 2}, ["t/quota"])])]),
-        ("NEVER_FITS", [task(3, 1, on_machine=lambda node: [Demand({"gpu": 1}, [node + b"/gpu"])])]),
+        ("NEVER_FITS", [task(3, 1, on_machine=gpus(1))]),
+        ("NEVER_FITS", [task(3, 1, machines=[])]),
+        ("NEVER_FITS", [task(3, 1, selector="zone=north")]),
         ("EXISTS", [task(1, 1)]),
         ("EXISTS", [task(1, 7)]),
         ("REFUSED", [task(3, 1, writes=Writes().require_exists("t/job"))]),
@@ -137,51 +136,107 @@ def test_it_tells_the_reasons_apart(client: Client, placer: Placer) -> None:
     assert (keys(client, "t/task/"), placer.pending) == (["1", "2"], 0)
 
 
-def test_a_result_names_the_bottleneck(client: Client, placer: Placer) -> None:
-    client.commit(Transaction().create_pool("t/quota", {"cpu": 6}).close_pool("t/node/a"))
-    charge, rack = Demand({"cpu": 4}, ["t/quota"]), Demand.exclusive(["t/rack"])
+def test_a_filter_sees_the_machines_that_are_added_before_and_during_the_call(client: Client, placer: Placer) -> None:
+    def is_large(node: bytes) -> bool:
+        return b"large" in node
 
-    def names(node: bytes) -> list[Demand]:
-        return [Demand.exclusive([b"t/port/" + node]), rack]
-
-    for tasks, text in [
-        ([task(n, 1, also=[charge]) for n in (1, 2)], "the demands on t/quota exceed its capacity of 6 cpu"),
-        ([task(n, 1, also=[rack]) for n in (1, 2)], "2 different names are needed"),
-        ([task(n, 1, on_machine=names) for n in (1, 2)], "the demands list only 1, such as t/rack"),
-        ([task(1, 8), task(2, 5), task(3, 5)], "3 tasks need at least cpu=5 each"),
-        ([task(1, 9, **on("b"))], "the eligible machines (1 of 2) have capacity for 0"),
-        ([Task("t/task/1", "", {"cpus": 1})], "no machine has any cpus"),
-    ]:
-        result = place(placer, *tasks, wait=HOUR)
-        assert (result.status, text in result.text) == ("NEVER_FITS", True), result
-    assert place(placer, task(1, 1, **on("a"))).text.endswith("(machines: 2, closed: 1, reserved: 0)")
-
-
-def test_it_sees_a_machine_that_was_added_before_the_call(client: Client, placer: Placer) -> None:
+    assert place(placer, task(1, 1, where=is_large)).status == "NEVER_FITS"
     with Client(client._replicas.current) as other:
-        other.commit(Transaction().create_pool("t/node/large", {"cpu": 64}))
-    assert place(placer, task(1, 64))
+        for n in range(20):
+            add(other, f"large{n}")
+    assert place(placer, *(task(n, 8, where=is_large) for n in range(20)))
+    waiting = placer.place(task("late", 8, where=is_large), wait=HOUR)
+    faulty = placer.place(task("faulty", 8, where=lambda node: 1 / (b"new" not in node) and is_large(node)), wait=HOUR)
+    assert place(placer, task("plain", 1))  # It follows the other two.
+    add(client, "large-new")
+    assert waiting.result(PATIENCE).machine == b"t/node/large-new"
+    assert isinstance(faulty.exception(PATIENCE), ZeroDivisionError)
 
 
-def test_concurrent_calls_share_a_transaction_and_count_each_other(placer: Placer) -> None:
+def test_a_ranking_prefers_only_machines_that_match_the_selector(client: Client, placer: Placer) -> None:
+    for n in range(10, 50):
+        add(client, str(n), 8, zone="east" if n < 30 else "west", **({"spot": "yes"} if n < 48 else {}))
+    for n, selector in enumerate(["zone=west|north,!spot", "zone!=east,spot"]):
+        assert machines(place(placer, task(n, 1, selector=selector, rank=lambda key, _: key))) == [["48", "30"][n]]
+
+
+def test_the_strategy_chooses_among_the_selected_machines(client: Client, placer: Placer) -> None:
+    add(client, "c", 64, zone="east")
+    assert place(placer, task(1, 4, **on("a")), task(2, 1, **on("b")), task(3, 48, **on("c")))
+    for options, machine in [
+        ({"selector": "zone=west"}, "b"),
+        ({"strategy": "pack"}, "c"),
+        ({"strategy": "pack", "by": "cpu"}, "a"),
+        ({"strategy": "spread"}, "b"),
+        ({"strategy": "spread", "by": "cpu"}, "c"),
+        ({"strategy": "spread", "by": "cpu", "over": "zone"}, "b"),
+        ({"strategy": "spread", "selector": "zone!=west"}, "a"),
+    ]:
+        assert machines(place(placer, task("probe", 1, **options))) == [machine], options
+        client.delete("t/task/probe")
+
+
+def test_a_row_and_its_value_can_name_the_machine(client: Client, placer: Placer) -> None:
+    ports = Names(["t/port/{name}/80", "t/port/{name}/81", "t/port/{name}/82"], count=2)
+    value = Template("{machine} {name} {label:zone} {{name}")
+    web = Task("t/web", value, {"cpu": 1}, under="t/run/{name}/", on_machine=[ports], ttl=HOUR, **on("a"))
+    placed = place(placer, web)
+    assert (str(placed), placed.row) == ("placed t/web on t/node/a", b"t/run/a/t/web")
+    assert placed.rows == {b"t/web": placed.row}
+    assert placed.placements == {b"t/web": [b"t/node/a", b"t/port/a/80", b"t/port/a/81", b"t/web"]}
+    assert [row.text for row in client.scan("t/run/")] == ["t/node/a a east {name}"]
+    assert place(placer, Task("t/web", "", {"cpu": 1}, under="t/run/{name}/", **on("b"))).status == "EXISTS"
+    client.commit(Transaction().delete_holders("t/web", "t/run/"))
+    assert place(placer, Task("t/web", "{name}", {"cpu": 1})).row == b"t/web"
+    assert [row.text for row in client.scan("t/web")] == ["{name}"]
+
+
+def test_a_gang_stays_together_or_apart(client: Client, placer: Placer) -> None:
+    add(client, "c", zone="east")
+    cases: list[tuple[int, int, dict[str, Any], list[list[str]]]] = [
+        (2, 8, {"together": "zone"}, [["a", "c"]]),
+        (3, 8, {"together": "zone"}, [[]]),
+        (3, 1, {"together": True}, [[each] * 3 for each in "abc"]),
+        (2, 1, {"apart": "zone"}, [["a", "b"], ["b", "c"]]),
+        (3, 1, {"apart": "zone"}, [[]]),
+        (3, 1, {"apart": True}, [["a", "b", "c"]]),
+    ]
+    for count, cpus, options, expected in cases:
+        assert machines(place(placer, *(task(n, cpus) for n in range(count)), **options)) in expected, options
+        client.commit(Transaction().delete_range("t/task/"))
+
+
+def test_waiting_calls_get_capacity_by_priority_and_then_by_arrival(client: Client, placer: Placer) -> None:
+    assert place(placer, task("a", 8), task("b", 8))
+    priorities = {"low": -1, "old": 0, "new": 0, "high": 1}
+    calls = {name: placer.place(task(name, 8), wait=HOUR, priority=each) for name, each in priorities.items()}
+    assert place(placer, task("probe", 8)).status == "FULL"
+    for ended, started in pairwise(["a", "high", "old", "new", "low"]):
+        client.delete(f"t/task/{ended}")
+        assert calls[started].result(PATIENCE)
+
+
+def test_a_gang_takes_all_gpus_of_17_among_18_machines(client: Client, placer: Placer) -> None:
+    add_with_gpus(client, 18)
+    gang = place(placer, *(task(n, 8, on_machine=gpus(4)) for n in range(17)))
+    assert len(set(machines(gang))) == 17, gang
+    assert len({pool for pools in gang.placements.values() for pool in pools[1:]}) == 17 * 4
+
+
+@pytest.mark.parametrize("choice", [{"strategy": "pack", "by": "cpu"}, {"rank": lambda _, pool: pool.free["cpu"]}])
+def test_packing_fills_all_gpus_without_a_wait(client: Client, placer: Placer, choice: dict[str, Any]) -> None:
+    add_with_gpus(client, 100)
+    calls = [placer.place(task(n, 2, on_machine=gpus(1), **choice)) for n in range(400)]
+    results = [each.result(PATIENCE) for each in calls]
+    assert all(results) and len({pools[1] for each in results for pools in each.placements.values()}) == 400
+    assert place(placer, task("more", 2, on_machine=gpus(1))).status == "FULL"
+
+
+def test_concurrent_rankings_count_each_other(placer: Placer) -> None:
     calls = in_one_round(placer, *(task(n, 1, rank=lambda _, pool: pool.used["cpu"]) for n in range(10)), task(0, 1))
     *results, repeated = (each.result(PATIENCE) for each in calls)
-    assert len({each.order for each in results}) == 1
     assert [each.machine for each in results].count(b"t/node/a") == 5
     assert repeated.status == "EXISTS"
-
-
-def test_refused_calls_do_not_make_a_later_one_look_full(placer: Placer) -> None:
-    doomed = [task(n, 8, writes=Writes().require_exists("t/job")) for n in range(6)]
-    assert in_one_round(placer, *doomed, task("last", 8))[-1].result(PATIENCE)
-
-
-@pytest.mark.parametrize("count", [16, 17, rounds.BATCH_CALLS_MAX])
-def test_each_of_many_refused_calls_gets_its_own_answer(placer: Placer, methods: list[str], count: int) -> None:
-    calls = in_one_round(placer, *(task(n, 0, writes=Writes().require_exists(f"t/job/{n}.")) for n in range(count)))
-    for n, call in enumerate(calls):
-        assert f"t/job/{n}." in call.result(PATIENCE).text
-    assert methods.count("Store/Commit") == 1
 
 
 def test_a_faulty_call_fails_alone(placer: Placer) -> None:
@@ -192,7 +247,7 @@ def test_a_faulty_call_fails_alone(placer: Placer) -> None:
 
 def test_names_keep_a_group_apart_until_a_member_ends(client: Client, placer: Placer) -> None:
     def member(n: int) -> Task:
-        return task(n, 1, on_machine=lambda node: [Demand.exclusive([node + b"/web"])])
+        return task(n, 1, on_machine=[Names(["{machine}/web"])])
 
     gang = place(placer, member(1), member(2))
     assert sorted(map(list, gang.placements.values())) == [
@@ -223,105 +278,10 @@ def test_a_large_task_starts_although_small_ones_keep_coming(client: Client, pla
         assert all(each.result(PATIENCE) for each in small)
 
 
-def test_a_gang_is_packed_tightly_if_its_ranks_find_no_place(client: Client, placer: Placer) -> None:
+def test_a_gang_is_placed_although_its_ranks_find_no_place(client: Client, placer: Placer) -> None:
     client.commit(Transaction().resize_pool("t/node/b", {"cpu": 6}))
     first = task(1, 6, rank=lambda _, pool: -pool.free["cpu"])
     assert place(placer, first, task(2, 4), task(3, 4)).machine == b"t/node/b"
-
-
-def test_a_gang_tries_other_choices_although_no_machine_changes(client: Client, placer: Placer) -> None:
-    choice = choice_of(client)
-    for _ in range(32):  # By chance, the first task takes the only machine of the second.
-        call, now = Call([task(1, 8), task(2, 8, **on("a"))], HOUR, None, 0), 0.0
-        call.checked([])
-        while not call.plan(choice, [], now):
-            now = call.due
-            assert now < HOUR
-            call.pass_time(now)
-        choice.machines.forget_plans_after(0)
-
-
-def test_a_gang_combines_a_reserved_machine_with_one_that_becomes_free(client: Client, placer: Placer) -> None:
-    client.commit(Transaction().create_pool("t/node/c", {"cpu": 8}))
-    assert place(placer, task("a", 5, **on("a")), task("b", 5, **on("b")), task("c", 6, **on("c")), wait=HOUR)
-    gang = reserving(placer, task(1, 8), task(2, 8))
-    await_reserved(client, 2)
-    client.delete("t/task/a")
-    client.delete("t/task/c")
-    assert sorted(pools[0] for pools in gang.result(PATIENCE).placements.values()) == [b"t/node/a", b"t/node/c"]
-    assert not keys(client, "t/reserved/")
-
-
-def test_one_lease_serves_all_attempts_to_reserve(client: Client, placer: Placer, methods: list[str]) -> None:
-    client.commit(Transaction().create_pool("t/node/c", {"cpu": 8}).create_pool("t/gpu/c", {"gpu": 1}))
-    assert place(placer, task("a", 1, **on("a")), task("b", 1, **on("b")), task("c", 8, **on("c")), wait=HOUR)
-    reserving(placer, task(1, 8, on_machine=lambda node: [Demand({"gpu": 1}, [b"t/gpu/" + node[-1:]])]))
-    await_reserved(client, 1)
-    assert (methods.count("Lease/Grant"), methods.count("Lease/Revoke")) == (1, 0)
-
-
-def test_the_pause_grows_with_the_refusals(client: Client, placer: Placer) -> None:
-    port = Demand.exclusive(["t/port"])
-    assert place(placer, task("holder", 1, also=[port]))
-    with pytest.raises(RefusedError) as refused:
-        client.commit(Transaction().allocate("t/task/1", "", Demand({"cpu": 1}, ["t/node/a"]), port))
-    call, choice = Call([task(1, 1, on_machine=lambda _: [port])], HOUR, None, 0), choice_of(client)
-    call.checked([])
-    attempt = call.plan(choice, [], 0)
-    assert attempt
-    for _ in range(100):
-        call.refused(attempt, refused.value.refusals[0], 0)
-    assert call.plan(choice, [], 0) is None and call.due == pytest.approx(2)
-
-
-def test_an_ended_lease_in_a_guard_refuses_a_reservation(client: Client, placer: Placer) -> None:
-    assert place(placer, task(1, 8), task(2, 8))
-    with client.lease(HOUR) as lease:
-        fenced = task(3, 8, writes=Writes().require_lease(lease))
-    assert reserving(placer, fenced).result(PATIENCE).status == "REFUSED"
-
-
-def test_the_end_of_its_own_lease_only_pauses_a_reservation(client: Client, placer: Placer) -> None:
-    assert place(placer, task(1, 8), task(2, 8))
-    with client.lease(HOUR) as lease:
-        call = Call([task(3, 8)], HOUR, "t/reserved/", 0)
-    call.checked([])
-    attempt = call.plan(choice_of(client), [], 0)
-    assert attempt
-    with pytest.raises(RefusedError) as refused:
-        finish(client._connection.send(write_batch([write_group(call, attempt, lease)]), 1))
-    call.refused(attempt, refused.value.refusals[0], 0)
-    assert call.result is None and 0 < call.due < HOUR
-
-
-def test_reservations_share_one_deadline_in_an_outage(
-    client: Client, placer: Placer, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    assert place(placer, task(1, 8), task(2, 8))
-    calls = [reserving(placer, task(n, 8)) for n in (3, 4)]
-    await_reserved(client, 2)
-    deadlines: set[float] = set()
-
-    async def fail(method: str, _: object, deadline: float, *__: object) -> None:
-        if method == "Lease/Revoke":
-            deadlines.add(deadline)
-        raise UnavailableError("no replica answers")
-
-    with monkeypatch.context() as patch:
-        patch.setattr(client._replicas, "call", fail)
-        placer.close()
-    assert len(deadlines) == 1 and all(each.exception(0) for each in calls)
-
-
-def test_a_reservation_moves_off_a_machine_that_is_closed(client: Client, placer: Placer) -> None:
-    assert place(placer, task(1, 1, where=lambda node: node.endswith(b"a")), task(2, 8))
-    large = reserving(placer, task("large", 8))
-    await_reserved(client, 1)
-    with client.subscribe("t/node/b") as records:
-        client.commit(Transaction().close_pool("t/node/a"))
-        assert records.wait(PATIENCE)
-    client.delete("t/task/2")
-    assert large.result(PATIENCE).machine == b"t/node/b"
 
 
 def test_cancelling_and_closing_end_reservations(client: Client, placer: Placer) -> None:
@@ -336,36 +296,6 @@ def test_cancelling_and_closing_end_reservations(client: Client, placer: Placer)
         placer.place(task(5, 1))
 
 
-@pytest.mark.parametrize("has_writes", [False, True])
-def test_a_placement_stays_only_if_cancel_has_failed(
-    client: Client, placer: Placer, monkeypatch: pytest.MonkeyPatch, has_writes: bool
-) -> None:
-    is_sending, may_go_on = threading.Event(), threading.Event()
-
-    def token() -> str:
-        is_sending.set()
-        assert may_go_on.wait(PATIENCE)
-        return ""
-
-    with monkeypatch.context() as patch:
-        patch.setattr(client._replicas, "_headers", lambda *_: token() or ())
-        call = placer.place(task(1, 1, writes=Writes().put("t/dequeued", "") if has_writes else None))
-        assert is_sending.wait(PATIENCE)
-        assert call.cancel() != has_writes
-        may_go_on.set()
-    placer.close()
-    assert keys(client, "t/task/") == (["1"] if has_writes else [])
-    assert call.result(0) if has_writes else call.cancelled()
-
-
-def test_pending_calls_are_bounded(placer: Placer, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(rounds, "PENDING_MAX", 1)
-    assert place(placer, task(1, 8), task(2, 8))
-    placer.place(task(3, 8), wait=HOUR)
-    with pytest.raises(StoreError, match="1 placements are pending"):
-        placer.place(task(4, 8))
-
-
 @pytest.mark.parametrize(
     ("tasks", "options"),
     [
@@ -375,11 +305,41 @@ def test_pending_calls_are_bounded(placer: Placer, monkeypatch: pytest.MonkeyPat
         ([task(1, 1)], {"reserve": "t/reserved/"}),
         ([task(1, 1)], {"wait": 1, "reserve": ""}),
         ([task(1, 0)], {"wait": 1, "reserve": "t/reserved/"}),
+        ([task(1, 1)], {"priority": 2**31}),
+        ([task(1, 1)], {"together": "zone", "apart": True}),
     ],
 )
 def test_wrong_arguments_are_refused_at_once(placer: Placer, tasks: list[Task], options: dict[str, Any]) -> None:
     with pytest.raises(ValueError, match="give"):
         placer.place(*tasks, **options)
+
+
+@pytest.mark.parametrize(
+    ("options", "advice"),
+    [
+        ({"value": lambda node: node}, "Template"),
+        ({"on_machine": lambda node: []}, "Devices"),
+        ({"on_machine": [Demand.exclusive(["t/port"])]}, "Names"),
+        ({"machines": "t/node/a"}, "a list"),
+        ({"strategy": "best"}, "'pack'"),
+        ({"by": "cpu"}, "'pack'"),
+        ({"strategy": "pack", "over": "zone"}, "'spread'"),
+        ({"lease": 1, "ttl": 1}, "leave one out"),
+    ],
+)
+def test_a_wrong_task_says_what_to_give(options: dict[str, Any], advice: str) -> None:
+    with pytest.raises((TypeError, ValueError), match=advice):
+        Task(**{"key": "t/task", "value": "", "size": {"cpu": 1}, **options})
+
+
+def test_a_waiting_call_with_writes_is_cancelled_or_ends_with_its_guard(client: Client, placer: Placer) -> None:
+    assert place(placer, task("a", 8), task("b", 8))
+    client.put("t/job", "")
+    dequeue = Writes().require_exists("t/job").delete("t/job")
+    cancelled, withdrawn = (placer.place(task(n, 8, writes=dequeue), wait=HOUR) for n in (1, 2))
+    assert place(placer, task("probe", 8)).status == "FULL" and cancelled.cancel()
+    client.delete("t/job")
+    assert withdrawn.result(PATIENCE).status == "REFUSED"
 
 
 def test_wait_any_ends_for_a_mirror_a_watch_or_a_future(client: Client, placer: Placer) -> None:

@@ -178,3 +178,28 @@ def test_a_candidate_cannot_be_read_after_an_allocation(client: Client) -> None:
     create(client, a=4, b=4)
     with pytest.raises(ValueError, match="has written"):
         client.transact(lambda transaction: transaction.allocate("t/task", "", cpu(1, "a", "b")).get("t/b"))
+
+
+def test_rows_and_watches_have_the_labels_of_a_pool(client: Client) -> None:
+    with client.watch_pools("t/") as watch:
+        for change, labels in [
+            (Transaction().create_pool("t/n1", {"cpu": 8}, labels={"zone": "a"}), {"zone": "a"}),
+            (Transaction().label_pool("t/n1", {"zone": "b", "reserved": "7"}), {"zone": "b", "reserved": "7"}),
+            (Transaction().unlabel_pool("t/n1", "reserved").label_pool("t/n1", {"zone": "closed"}), {"zone": "closed"}),
+        ]:
+            watch.wait_for(client.commit(change).order)
+            expected = Pool({"cpu": 8}, {"cpu": 0}, 0, False, labels=labels)
+            assert row(client, "t/n1").pool == watch.view().pools[b"t/n1"] == expected
+    with pytest.raises(ValueError, match="1 to 63"):
+        Transaction().label_pool("t/n1", {"zone": ""})
+    with pytest.raises(ValueError, match="read it first"):
+        Transaction(client.snapshot()).label_pool("t/n1", {"zone": "c"}).get("t/n1")
+
+
+def test_labelling_a_pool_does_not_conflict_with_its_allocations(client: Client) -> None:
+    create(client, n1=8)
+    labelling = Transaction(client.snapshot())
+    labelling.get("t/other")
+    client.commit(Transaction().allocate("t/task", "", cpu(1, "n1")))
+    client.commit(labelling.label_pool("t/n1", {"zone": "a"}))
+    assert row(client, "t/n1").pool.labels == {"zone": "a"}
