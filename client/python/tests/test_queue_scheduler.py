@@ -37,3 +37,9 @@ def test_it_reports_each_hopeless_job_and_goes_on(client: Client) -> None:
         ]:
             client.put(f"job/{name}", value)
             assert scheduler.stdout.readline().startswith(report)
+        with client.subscribe("reservation/") as reservations:
+            client.put("job/withdrawn", '{"cpu": 8}')
+            next(reservations)
+            client.delete("job/withdrawn")
+            assert scheduler.stdout.readline().startswith("refused")
+            assert next(reservations).changes == {b"reservation/task/withdrawn": None}

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.testbed.Ordinal;
 import dev.ordinal.testbed.Program;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +19,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The Python package uses real replicas. */
 class PythonClientIT {
   @TempDir private Path folder;
+
+  @Test
+  void everyProtoFileCompiles() throws Exception {
+    Program.require("protoc", "ORDINAL_PROTOC");
+    Path protos = Page.PROJECT.resolve("proto/src/main/protobuf");
+    ProcessBuilder protoc =
+        Program.of(folder, "protoc", "-I" + protos, "--python_out=.", "--cpp_out=.");
+    try (Stream<Path> files = Files.walk(protos)) {
+      files
+          .map(Path::toString)
+          .filter(file -> file.endsWith(".proto"))
+          .forEach(protoc.command()::add);
+    }
+    Program.run(0, protoc);
+  }
 
   @Test
   void itsTestsPassWithOldAndNewLibraries() throws Exception {

@@ -19,14 +19,33 @@ import java.util.stream.Stream;
  */
 final class ReleasedExamples {
 
-  /** What the changelog tells users to replace, by the page whose examples need it. */
+  private static final String SERVICE = "examples/python/placement_service.py";
+
+  /** What the changelog tells users to replace, by the page or file whose examples need it. */
   static final List<UpgradeStep> STEPS =
       List.of(
           new UpgradeStep("docs/concepts/pools.md", "PoolDiagnosis", "PoolRefusal"),
           new UpgradeStep("docs/concepts/pools.md", "poolDiagnosis", "poolRefusal"),
-          new UpgradeStep("docs/concepts/pools.md", ".refusal()", ""));
+          new UpgradeStep("docs/concepts/pools.md", ".refusal()", ""),
+          new UpgradeStep(SERVICE, "Demand, Lease", "Demand, Devices, Template, Lease", "Devices"),
+          new UpgradeStep(
+              SERVICE,
+              "lambda node: f\"running {name_of(node)}\"",
+              "Template(\"running {name}\")",
+              "Template"),
+          new UpgradeStep(
+              SERVICE,
+              "lambda node: self.needs(job, name_of(node))[1:]",
+              "[Devices(GPU + '{name}/', {'shares': job.shares}, count=job.gpus)]"
+                  + " if job.gpus else []",
+              "on_machine"));
 
-  record UpgradeStep(String page, String before, String after) {}
+  /** The changelog has the word {@code mention}. */
+  record UpgradeStep(String page, String before, String after, String mention) {
+    UpgradeStep(String page, String before, String after) {
+      this(page, before, after, before);
+    }
+  }
 
   private static final Set<String> LANGUAGES = Set.of("java", "python", "go");
   private static final String PROGRAM_FILE = "(examples|client/go)/.*\\.(java|py|go|mjs)";
@@ -35,15 +54,18 @@ final class ReleasedExamples {
 
   /** The release's pages, after the {@link #STEPS}. */
   static List<Page> pages() throws IOException {
-    return Release.last().manual().stream().map(ReleasedExamples::upgraded).toList();
+    return Release.last().manual().stream()
+        .map(page -> new Page(page.path(), upgraded(page.toString(), page.text())))
+        .toList();
   }
 
-  private static Page upgraded(Page page) {
-    String text = page.text();
+  /** The text of the page or file {@code name}, after the {@link #STEPS}. */
+  static String upgraded(String name, String released) {
+    String text = released;
     for (UpgradeStep step : STEPS) {
-      text = step.page().equals(page.toString()) ? text.replace(step.before(), step.after()) : text;
+      text = step.page().equals(name) ? text.replace(step.before(), step.after()) : text;
     }
-    return new Page(page.path(), text);
+    return text;
   }
 
   /** The blocks of {@code page} in a programming language that today's manual does not show. */

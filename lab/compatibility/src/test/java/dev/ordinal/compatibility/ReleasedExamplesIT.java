@@ -48,22 +48,26 @@ class ReleasedExamplesIT {
     String changelog = Files.readString(Page.PROJECT.resolve("CHANGELOG.md"));
     for (ReleasedExamples.UpgradeStep step : ReleasedExamples.STEPS) {
       assertThat(folder.resolve(step.page())).content().contains(step.before());
-      assertThat(changelog).as(step.page()).contains(step.before());
+      assertThat(changelog).as(step.page()).contains(step.mention());
     }
   }
 
   @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("dev.ordinal.compatibility.ReleasedExamples#changedFiles")
   void aFileWorks(String name) throws Exception {
+    Path file = folder.resolve(name);
+    Files.writeString(file, ReleasedExamples.upgraded(name, Files.readString(file)));
     if (PYTESTS.containsKey(name)) {
       pytest(Objects.requireNonNull(PYTESTS.get(name)));
+    } else if (name.equals(PYTHON + "placer.py")) {
+      runPlacer(file);
     } else if (name.startsWith("examples/node/")) {
       runNode();
     } else if (name.startsWith("client/go/")) {
       Path module = folder.resolve("client/go");
       runGo(module, "go vet ./examples/... && go test -count=1 -run ^Example .");
     } else if (name.startsWith("examples/replay/")) {
-      JavaProgram.test(List.of(Files.readString(folder.resolve(name))), folder);
+      JavaProgram.test(List.of(Files.readString(file)), folder);
     } else {
       failAsUntested(name);
     }
@@ -116,6 +120,12 @@ class ReleasedExamplesIT {
     assertThat(withStore(Python.of(folder.resolve("client/python"), Python.recent(), words)))
         .contains(" passed")
         .doesNotContain(" skipped");
+  }
+
+  private void runPlacer(Path file) throws Exception {
+    String command = "\"$0\" \"$1\" fill --nodes=11 --tasks=120 && \"$0\" \"$1\" place a";
+    assertThat(withStore(Python.of(folder, "sh", "-c", command, Python.recent(), file.toString())))
+        .contains("placed: 120, refused: 0");
   }
 
   private void runNode() throws Exception {
