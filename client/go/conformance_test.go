@@ -176,6 +176,8 @@ type step struct {
 	Number, Low, High, TTLMillis      int64
 	Lease                             ordinal.LeaseID
 	Amounts                           ordinal.Amounts
+	Name                              string
+	Labels                            ordinal.Labels
 	Demands                           []struct {
 		ordinal.Demand
 		Kind string
@@ -203,6 +205,8 @@ func write(w *ordinal.Writes, steps []step) *ordinal.Writes {
 			"createPool":     func() { w.CreatePool(s.Key, s.Amounts) },
 			"resizePool":     func() { w.ResizePool(s.Key, s.Amounts) },
 			"setCapacity":    func() { w.SetCapacity(s.Key, s.Dimension, s.Number) },
+			"labelPool":      func() { w.LabelPool(s.Key, s.Labels) },
+			"unlabelPool":    func() { w.UnlabelPool(s.Key, s.Name) },
 			"closePool":      func() { w.ClosePool(s.Key) },
 			"openPool":       func() { w.OpenPool(s.Key) },
 			"deleteHolders":  func() { w.DeleteHolders(s.Key, keys) },

@@ -131,6 +131,7 @@ def test_commits_conform(case: Json) -> None:
 def describe(key: bytes, pool: Pool) -> str:
     words = [key.decode(), *(f"{name}={pool.used[name]}/{amount}" for name, amount in pool.capacity.items())]
     words += [f"allocations={pool.allocations}", *(f"reserved:{name}:{part}" for name, part in pool.reserved.items())]
+    words += [f"label:{name}:{value}" for name, value in pool.labels.items()]
     return " ".join(words + ["exclusive"] * pool.is_name + ["closed"] * pool.is_closed)
 
 
@@ -167,6 +168,8 @@ def take(writes: Writes, step: Json) -> None:
         "createPool": lambda: writes.create_pool(key, step["amounts"]),
         "resizePool": lambda: writes.resize_pool(key, step["amounts"]),
         "setCapacity": lambda: writes.set_capacity(key, step["dimension"], step["number"]),
+        "labelPool": lambda: writes.label_pool(key, step["labels"]),
+        "unlabelPool": lambda: writes.unlabel_pool(key, step["name"]),
         "closePool": lambda: writes.close_pool(key),
         "openPool": lambda: writes.open_pool(key),
         "deleteHolders": lambda: writes.delete_holders(key, step["prefix"]),

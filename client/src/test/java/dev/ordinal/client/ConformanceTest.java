@@ -112,6 +112,7 @@ class ConformanceTest {
     }
     text.append("allocations=" + pool.allocations());
     pool.reserved().toMap().forEach((name, part) -> text.append(" reserved:" + name + ":" + part));
+    pool.labels().forEach((name, value) -> text.append(" label:" + name + ":" + value));
     return text + (pool.isName() ? " exclusive" : "") + (pool.isClosed() ? " closed" : "");
   }
 

@@ -112,6 +112,8 @@ final class SampleTransactions {
       case "resizePool" -> Operation.resizePool(step.key(), amounts(step.json()));
       case "setCapacity" ->
           Operation.setCapacity(step.key(), step.text("dimension"), step.number("number"));
+      case "labelPool" -> Operation.labelPool(step.key(), labels(step.json()));
+      case "unlabelPool" -> Operation.unlabelPool(step.key(), step.text("name"));
       case "closePool" -> Operation.closePool(step.key());
       case "openPool" -> Operation.openPool(step.key());
       case "deleteHolders" -> Operation.deleteHolders(step.key(), step.range());
@@ -142,6 +144,12 @@ final class SampleTransactions {
     Map<String, Long> amounts = new HashMap<>();
     json.path("amounts").forEachEntry((name, amount) -> amounts.put(name, amount.asLong()));
     return Amounts.of(amounts);
+  }
+
+  private static Map<String, String> labels(JsonNode json) {
+    Map<String, String> labels = new HashMap<>();
+    json.path("labels").forEachEntry((name, value) -> labels.put(name, value.asString()));
+    return labels;
   }
 
   private record SampleStep(JsonNode json) {

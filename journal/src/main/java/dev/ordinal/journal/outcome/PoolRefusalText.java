@@ -48,8 +48,8 @@ final class PoolRefusalText {
               .formatted(present, key);
       case TOO_LARGE ->
           dimension.isEmpty()
-              ? ("%s would exceed %s dimensions, %s labels, or %s bytes of key, capacity and labels;"
-                      + " split the pool, or remove labels")
+              ? ("%s would exceed %s dimensions, %s labels, or %s bytes of key, capacity and"
+                      + " labels; split the pool, or remove labels")
                   .formatted(
                       key, Amounts.DIMENSIONS_MAX, PoolLabels.COUNT_MAX, Limits.POOL_BYTES_MAX)
               : "%s would use 2^63 or more of %s; use a larger unit".formatted(key, dimension);

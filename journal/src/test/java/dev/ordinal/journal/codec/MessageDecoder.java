@@ -211,14 +211,7 @@ final class MessageDecoder {
         var set = operation.getSetCapacity();
         yield new Operation.SetCapacity(key(operation), set.getDimension(), set.getCapacity());
       }
-      case LABEL_POOL ->
-          new Operation.LabelPool(
-              key(operation),
-              operation.getLabelPool().getLabelsList().stream()
-                  .map(each ->
-                      new Operation.LabelPool.Change(
-                          each.getName(), each.hasValue() ? each.getValue() : null))
-                  .toList());
+      case LABEL_POOL -> labelPool(key(operation), operation.getLabelPool());
       case DELETE_HOLDERS -> {
         var rows = operation.getDeleteHolders();
         yield new Operation.DeleteHolders(key(operation), range(rows.getStart(), rows.getEnd()));
@@ -231,6 +224,15 @@ final class MessageDecoder {
       case KIND_NOT_SET ->
           throw new IllegalArgumentException("an operation needs a kind that is known here");
     };
+  }
+
+  private static Operation labelPool(Key key, dev.ordinal.proto.store.v1.LabelPool message) {
+    return new Operation.LabelPool(
+        key,
+        message.getLabelsList().stream()
+            .map(it ->
+                new Operation.LabelPool.Change(it.getName(), it.hasValue() ? it.getValue() : null))
+            .toList());
   }
 
   private static Operation allocate(

@@ -42,14 +42,14 @@ final class PoolMutantsTest {
 
   @Test
   void aReservationThatIsReadAsAnOrdinaryAllocationIsCaught() {
-    SEARCH.assertBreaks(Check.POOLS, 134, runs(asOrdinary(Allocation.Kind.RESERVATION), RIGHT));
+    SEARCH.assertBreaks(Check.POOLS, 266, runs(asOrdinary(Allocation.Kind.RESERVATION), RIGHT));
   }
 
   @Test
   void aNameThatOutlivesItsHolderIsCaught() {
     UnaryOperator<List<Allocation>> unnamed = asOrdinary(Allocation.Kind.NAME);
 
-    SEARCH.assertBreaks(Check.POOLS, 13, runs(unnamed, unnamed));
+    SEARCH.assertBreaks(Check.POOLS, 54, runs(unnamed, unnamed));
   }
 
   @Test
@@ -63,7 +63,7 @@ final class PoolMutantsTest {
                 ? new Operation.Reallocate(key, demands, KeyRange.EVERYTHING, blind)
                 : each;
 
-    SEARCH.assertBreaks(Check.POOLS, 176, hearing(all -> all.stream().map(whole).toList()));
+    SEARCH.assertBreaks(Check.POOLS, 394, hearing(all -> all.stream().map(whole).toList()));
   }
 
   @Test

@@ -99,7 +99,10 @@ final class Conversation {
     try (PoolWatch watch = client.watchPools(List.of(Key.of("machine/")))) {
       Demand demand = Demand.of(Amounts.of("cpu", 3), node);
       Transaction drain =
-          Transaction.blind().allocate(Key.of("task"), Value.of(""), demand).closePool(node).build();
+          Transaction.blind()
+              .allocate(Key.of("task"), Value.of(""), demand)
+              .closePool(node)
+              .build();
       OrderId order = client.commit(drain).orThrow().order();
       Pool pool = client.snapshot().get(node).orElseThrow().pool();
       expect("the free CPUs", pool.free("cpu"), 5L);

@@ -83,7 +83,9 @@ class MixedVersionsIT {
   }
 
   private static Transaction machineWith(Map<String, String> labels) {
-    return Transaction.blind().createPool(Key.of("machine/n1"), Amounts.of("cpu", 8), labels).build();
+    return Transaction.blind()
+        .createPool(Key.of("machine/n1"), Amounts.of("cpu", 8), labels)
+        .build();
   }
 
   @Test

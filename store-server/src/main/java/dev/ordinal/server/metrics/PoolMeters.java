@@ -83,10 +83,13 @@ final class PoolMeters {
       SnapshotReader reader, String prefix, Map<Tags, PoolSums.Sum> series) {
     PoolSums sums = new PoolSums();
     boolean isRead =
-        visit(reader, prefix, (_, pool) -> {
-          sums.add(pool);
-          return true;
-        });
+        visit(
+            reader,
+            prefix,
+            (_, pool) -> {
+              sums.add(pool);
+              return true;
+            });
     if (isRead) {
       sums.byDimension().forEach((name, sum) -> series.put(tags(prefix, "", name), sum));
     }
@@ -97,13 +100,16 @@ final class PoolMeters {
   private static boolean addEach(
       SnapshotReader reader, String pattern, Map<Tags, PoolSums.Sum> series) {
     String prefix = pattern.substring(0, pattern.length() - EACH.length());
-    return visit(reader, prefix, (key, pool) -> {
-      boolean fits = series.size() + pool.dimensions() <= SINGLE_DIMENSIONS_MAX;
-      for (int i = 0; fits && i < pool.dimensions(); i++) {
-        series.put(tags(pattern, key.toString(), pool.name(i)), PoolSums.Sum.of(pool, i));
-      }
-      return fits;
-    });
+    return visit(
+        reader,
+        prefix,
+        (key, pool) -> {
+          boolean fits = series.size() + pool.dimensions() <= SINGLE_DIMENSIONS_MAX;
+          for (int i = 0; fits && i < pool.dimensions(); i++) {
+            series.put(tags(pattern, key.toString(), pool.name(i)), PoolSums.Sum.of(pool, i));
+          }
+          return fits;
+        });
   }
 
   /** All series of a metric need the same tags. To Prometheus, an empty one is absent. */

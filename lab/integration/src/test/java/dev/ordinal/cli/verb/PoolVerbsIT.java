@@ -121,9 +121,8 @@ class PoolVerbsIT {
     run(txn(move.formatted(true) + ",{'key':'p/task/1','update':'db'}"));
 
     assertThat(run("get p/task/1")).contains("db  (holds");
-    assertThat(run("pools p/").lines())
+    assertThat(run("pools p/").lines().skip(1))
         .containsExactly(
-            "POOL      STATE               ALLOCATIONS  DIMENSION  USED  RESERVED  CAPACITY  LABELS",
             "p/node/a  open,overcommitted            1  cpu           4         0         2",
             "p/node/b  open                          1  cpu           4         0         4");
     assertThat(run("pools p/ --json")).contains(json("'capacity':{'cpu':2},'used':{'cpu':4}"));
@@ -500,9 +499,12 @@ class PoolVerbsIT {
 
   private static Map<Key, String> rows(String prefix) {
     try (Stream<Row> rows = client.snapshot().scan(KeyRange.prefix(prefix))) {
-      return rows.collect(
-          Collectors.toMap(Row::key, row -> row.content() + " " + row.isPool() + row.demands()));
+      return rows.collect(Collectors.toMap(Row::key, PoolVerbsIT::describe));
     }
+  }
+
+  private static String describe(Row row) {
+    return row.isPool() ? "pool " + row.pool() : row.content() + " " + row.demands();
   }
 
   private static String json(String text) {

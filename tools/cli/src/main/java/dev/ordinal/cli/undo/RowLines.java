@@ -289,14 +289,16 @@ public final class RowLines {
           "a pool with 'exclusive' is a name, so its 'capacity' and 'used' must be {}");
     }
     if (!settings.labels().isEmpty()) {
-      throw new IllegalArgumentException("a pool with 'exclusive' is a name, which has no 'labels'");
+      throw new IllegalArgumentException(
+          "a pool with 'exclusive' is a name, which has no 'labels'");
     }
     return Stored.ofPool(PoolText.NAME);
   }
 
   private static Map<String, String> labels(Key key, JsonNode pool) {
     JsonNode node = pool.path("labels");
-    if (pool.has("labels") && !(node.isObject() && node.valueStream().allMatch(JsonNode::isString))) {
+    if (pool.has("labels")
+        && !(node.isObject() && node.valueStream().allMatch(JsonNode::isString))) {
       throw new IllegalArgumentException(
           "'labels' must be a JSON object of strings, such as {\"zone\": \"a\"}, but is "
               + JsonInput.shown(node));

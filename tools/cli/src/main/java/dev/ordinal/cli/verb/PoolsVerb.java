@@ -57,7 +57,14 @@ public final class PoolsVerb extends StoreVerb {
         listsAllocations
             ? new Table("POOL", "ROW", "AMOUNTS")
             : new Table(
-                "POOL", "STATE", "ALLOCATIONS", "DIMENSION", "USED", "RESERVED", "CAPACITY", "LABELS");
+                "POOL",
+                "STATE",
+                "ALLOCATIONS",
+                "DIMENSION",
+                "USED",
+                "RESERVED",
+                "CAPACITY",
+                "LABELS");
     try (Stream<Row> scanned = client.snapshot().scan(RowComparison.under(prefix))) {
       Stream<Row> pools = scanned.filter(Row::isPool);
       if (listsAllocations) {
