@@ -39,7 +39,7 @@ public final class Fitting {
     for (Needs needs : gang.tasks()) {
       int mark = trial.mark();
       for (Ask<Key> ask : needs.shared()) {
-        if (wanted.test(ask) && !trial.takeShared(ask)) {
+        if (wanted.test(ask) && !trial.takeShared(ask, gang.size() > 1)) {
           return new Fit.LacksShared(ask);
         }
       }
@@ -61,7 +61,9 @@ public final class Fitting {
 
   /** The index in which a gain may help tasks with these needs. */
   public MachineIndex indexOf(Needs needs) {
-    return fleet().index(IndexSpec.of(needs, View.FREE, gang.affinity()));
+    // A reservation that yields may lie under other machines than that of its call.
+    View view = gang.spansMachines() ? View.UNRESERVED : View.FREE;
+    return fleet().index(IndexSpec.of(needs, view, gang.affinity()));
   }
 
   /** Why it would not fit even if all pools were open and empty; null if it might. */

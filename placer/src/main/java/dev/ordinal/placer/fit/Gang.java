@@ -29,6 +29,11 @@ public record Gang(List<Key> prefixes, List<Needs> tasks, Affinity affinity) {
     return size() == 1 ? tasks : tasks.stream().distinct().toList();
   }
 
+  /** Whether it asks for a pool or a name that the machines with one value of a label share. */
+  public boolean spansMachines() {
+    return kinds().stream().flatMap(Needs::templates).anyMatch(each -> !each.labels().isEmpty());
+  }
+
   /** Its different shared demands. */
   public List<Ask<Key>> shared() {
     return kinds().stream().flatMap(needs -> needs.shared().stream()).distinct().toList();

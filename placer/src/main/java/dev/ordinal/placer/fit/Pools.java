@@ -140,7 +140,7 @@ public final class Pools {
     return scopes.isLoading();
   }
 
-  /** Loads a page of a prefix. Call it only while {@link #isLoading}. */
+  /** Loads about a page of the prefixes that are loading. */
   public void loadPage() {
     for (Row row : scopes.loadPage(rows, order)) {
       if (row.version().state() instanceof KeyState.Pool) {
@@ -190,7 +190,7 @@ public final class Pools {
       gains.hasRelease |= change == Stock.Change.RELEASE;
     }
     if (!stock.exists()) {
-      stocks.remove(stock.key);
+      stocks.remove(stock.key, stock);
     }
   }
 
@@ -202,7 +202,7 @@ public final class Pools {
   /** Ends {@link #withholdAfter}. */
   public void withholdNothing() {
     withheldAfter = Long.MAX_VALUE;
-    for (Stock stock : inOrder.values()) {
+    for (Stock stock : stocks.values()) {
       if (stock.isWithheld) {
         stock.isWithheld = false;
         touch(stock);
@@ -227,7 +227,7 @@ public final class Pools {
   /** Whether {@code ask} could be met if no reservation were in the way. */
   public boolean mightMeet(Ask<Key> ask) {
     Trial trial = new Trial(this, Sight.of(View.UNRESERVED));
-    boolean isMet = trial.takeShared(ask);
+    boolean isMet = trial.takeShared(ask, false);
     trial.undoTo(0);
     return isMet;
   }

@@ -7,6 +7,7 @@ import dev.ordinal.journal.store.ScanPage;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Scopes {
   private static final PageLimit PAGE = new PageLimit(2_048, 1 << 20);
+  private static final int PREFIXES_PER_PAGE = 16;
   private static final int ENTRY_BYTES = 192;
 
   private final PrefixMap<Scope> prefixes = new PrefixMap<>();
@@ -71,10 +73,21 @@ final class Scopes {
   }
 
   /**
-   * Reads one page. The changes of a prefix are followed from its first page on, so each page may
-   * be read at a later order ID.
+   * Reads about one page. Small prefixes share it, so that calls which come together are tried
+   * together. The changes of a prefix are followed from its first page on, so each page may be read
+   * at a later order ID.
    */
   List<Row> loadPage(SnapshotReader rows, long order) {
+    List<Row> found = new ArrayList<>();
+    for (int left = Math.min(loading.size(), PREFIXES_PER_PAGE);
+        left > 0 && found.size() < PAGE.rowsMax();
+        left--) {
+      found.addAll(loadNext(rows, order));
+    }
+    return found;
+  }
+
+  private List<Row> loadNext(SnapshotReader rows, long order) {
     Scope scope = loading.remove();
     KeyRange rest =
         new KeyRange(Objects.requireNonNull(scope.loadFrom), KeyRange.under(scope.prefix).end());

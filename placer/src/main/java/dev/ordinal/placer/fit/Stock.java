@@ -167,6 +167,15 @@ final class Stock {
     return offers;
   }
 
+  /** How often a usable pool offers {@code size}. */
+  long timesOffered(Size size, Sight sight) {
+    long times = Long.MAX_VALUE;
+    for (int i = 0; i < size.names().size(); i++) {
+      times = Math.min(times, Math.max(0, available(size.names().get(i), sight)) / size.number(i));
+    }
+    return times;
+  }
+
   /** Whether it could be held as a name. A reserving call may wait for a name that is in use. */
   boolean offersName(Sight sight) {
     return tries == 0 && pool == null && (!sight.isOfPresent() || isNameFree(sight));

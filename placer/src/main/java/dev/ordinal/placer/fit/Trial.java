@@ -55,7 +55,7 @@ final class Trial {
   }
 
   /** Takes the first candidates that suffice, as the store would. It may have taken some anyway. */
-  boolean takeShared(Ask<Key> ask) {
+  boolean takeShared(Ask<Key> ask, boolean isInGang) {
     if (ask.isName()) {
       return takeNames(ask.count(), ask.candidates().size(), ask.candidates()::get);
     }
@@ -69,7 +69,7 @@ final class Trial {
     if (!sight.isOfPresent()) {
       found.sort(nearestFirst());
     }
-    return takePools(ask, found);
+    return takePools(ask, found, isInGang);
   }
 
   /**
@@ -83,13 +83,12 @@ final class Trial {
     }
     take(machine.stock, needs.size(), false);
     for (Ask<Template> ask : needs.local()) {
-      boolean spreads =
-          needs.strategy().kind() == Strategy.Kind.SPREAD || (isInGang && ask.count() > 1);
+      boolean spreads = needs.strategy().kind() == Strategy.Kind.SPREAD;
       boolean isMet =
           ask.isName()
               ? takeNames(
                   ask.count(), ask.candidates().size(), i -> ask.candidates().get(i).on(machine))
-              : takePools(ask, devicesInOrder(ask, machine, spreads));
+              : takePools(ask, devicesInOrder(ask, machine, spreads), isInGang);
       if (!isMet) {
         return false;
       }
@@ -120,7 +119,11 @@ final class Trial {
             stock -> sight.owns().test(stock.key) ? Double.NEGATIVE_INFINITY : -stock.freeShare());
   }
 
-  private boolean takePools(Ask<?> ask, List<Stock> candidates) {
+  private boolean takePools(Ask<?> ask, List<Stock> candidates, boolean isInGang) {
+    if (isInGang && ask.count() > 1) {
+      // The next task needs as many different pools again, so none may run out early.
+      candidates.sort(Comparator.comparingLong(stock -> -stock.timesOffered(ask.size(), sight)));
+    }
     int left = ask.count();
     for (int i = 0; left > 0 && i < candidates.size(); i++) {
       if (candidates.get(i).offers(ask.size(), sight)) {

@@ -56,7 +56,9 @@ final class Attempt {
   /** Where it fits now. It takes what a lower priority has reserved only if it must. */
   Fit fit() {
     Fit fit = fitting.find(freeSight(), _ -> true, new Where(this::preferred, View.FREE));
-    if (fit instanceof Fit.Found || !reservations.hasLowerPriorityThan(call)) {
+    // The index of what is free does not show what a call has reserved itself.
+    boolean ownsMore = call.claim != null && (gang.size() > 1 || gang.spansMachines());
+    if (fit instanceof Fit.Found || !(ownsMore || reservations.hasLowerPriorityThan(call))) {
       return fit;
     }
     hasLifted = true;

@@ -66,6 +66,7 @@ final class Line {
     List<Key> held = call.claim.keys();
     boolean isSpecial =
         gang.size() > 1
+            || gang.spansMachines()
             || held.isEmpty()
             || gang.shared().stream()
                 .anyMatch(ask -> ask.isName() || !Collections.disjoint(ask.candidates(), held));

@@ -78,9 +78,7 @@ public final class Planner {
   public Plan plan() {
     calls.checkWatches();
     calls.joinLines();
-    if (pools.isLoading()) {
-      pools.loadPage();
-    }
+    pools.loadPage();
     lines.checkLoading();
     wake(pools.settle(calls.now()));
     keepUp(calls.now());
