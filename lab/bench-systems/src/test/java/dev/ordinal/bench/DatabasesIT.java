@@ -10,6 +10,7 @@ import dev.ordinal.bench.placement.Binding;
 import dev.ordinal.bench.placement.ClusterTrace;
 import dev.ordinal.bench.placement.CompetingScheduler;
 import dev.ordinal.bench.placement.Decision;
+import dev.ordinal.bench.placement.Participant;
 import dev.ordinal.bench.placement.PlacementStore;
 import dev.ordinal.bench.placement.PlacementTally;
 import dev.ordinal.bench.placement.Scenario;
@@ -55,14 +56,14 @@ class DatabasesIT {
         new PostgresSystem(),
         List.of(
             Map.of("design", "one_lock", "sync", "unlocked"),
-            Map.of("design", "one_lock", "sync", "locked"),
-            Map.of("design", "row_locks", "sync", "unlocked"),
-            Map.of("design", "row_locks", "sync", "locked")));
+            Map.of("design", "one_lock", "sync", "locked", "chooser", "server", "pool", "2"),
+            Map.of("design", "row_locks", "sync", "unlocked", "pool", "2"),
+            Map.of("design", "row_locks", "sync", "locked", "chooser", "server")));
   }
 
   @Test
   void valkeyKeepsWhatItAcknowledges() throws Exception {
-    check(new ValkeySystem(), List.of(Map.of()));
+    check(new ValkeySystem(), List.of(Map.of(), Map.of("chooser", "server", "pool", "2")));
   }
 
   @Test
@@ -149,7 +150,7 @@ class DatabasesIT {
               () -> 0,
               () -> Value.of(""),
               new PlacementTally());
-      store.follow(new CompetingScheduler(run, 0, store));
+      var _ = Participant.of(run, 0, store);
       signal("STOP", both);
       CompletableFuture<?> commit = store.commit(new Decision(0, present.subList(0, 1), List.of()));
 

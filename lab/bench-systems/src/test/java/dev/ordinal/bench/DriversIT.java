@@ -98,7 +98,9 @@ class DriversIT {
     ClusterTrace trace = ClusterTrace.builtIn();
     ClusterTrace small = new ClusterTrace(trace.nodes().subList(0, 30), trace.requests());
     Map<String, String> tuned = new TreeMap<>();
-    tested.settings(3).forEach(setting -> tuned.put(setting.name(), setting.values().getLast()));
+    tested
+        .settings(BenchRow.PLACEMENTS)
+        .forEach(setting -> tuned.put(setting.name(), setting.values().getLast()));
     // The second load continues on the tasks and versions of the first.
     for (Map<String, String> variant : List.of(Map.<String, String>of(), tuned)) {
       CompetingPlacements load =

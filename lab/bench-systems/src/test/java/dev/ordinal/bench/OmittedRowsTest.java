@@ -18,7 +18,7 @@ class OmittedRowsTest {
 
     assertThat(progress.toString())
         .contains(
-            "valkey is not measured in put, txn: its adapter has only the rows of schedulers",
+            "valkey is not measured in put, txn: its adapter has only the rows of placements",
             "valkey is not measured: /bin/true is another program")
         .doesNotContain("etcd is not measured in");
   }

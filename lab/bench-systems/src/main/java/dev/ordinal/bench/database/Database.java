@@ -5,7 +5,7 @@ import dev.ordinal.bench.placement.Decision;
 import dev.ordinal.bench.placement.Resources;
 import java.util.List;
 
-/** One scheduler's connection to a database that counts the free resources. Its calls block. */
+/** A connection to a database that counts the free resources. Its calls block. */
 public interface Database extends AutoCloseable {
   /** Creates the nodes with their capacities, unless they exist. */
   void createNodes();
@@ -17,12 +17,17 @@ public interface Database extends AutoCloseable {
   List<Resources> free();
 
   /**
-   * Ends tasks, and places each new one on the first of its nodes that has the capacity. Returns
-   * when a majority of the servers has synced that.
+   * Runs each decision as a transaction of its own. It ends tasks, and places each new one on the
+   * first of its nodes that has the capacity. For a task without nodes, the server chooses the
+   * fullest of eight that fit, from a random node on. Returns when a majority of the servers has
+   * synced all that.
    *
-   * @return the node of each choice, or a negative number if it was refused
+   * @return for each decision, the node of each choice, or a negative number if it was refused
    */
-  int[] place(Decision decision);
+  List<int[]> place(List<Decision> decisions);
+
+  /** Whether several decisions share a round trip and a sync. */
+  boolean pipelines();
 
   @Override
   void close();

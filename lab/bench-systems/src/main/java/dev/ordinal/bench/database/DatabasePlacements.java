@@ -12,48 +12,60 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Placements in a database. The scheduler's cache follows its own commits, and is read again when
  * refusals show that it is stale. So a scheduler without competitors hardly ever reads.
  */
-public final class DatabasePlacements implements PlacementStore {
+final class DatabasePlacements implements PlacementStore {
   /** The refused tasks after which a scheduler reads all nodes again. */
-  public static final Setting RELOAD_AFTER = new Setting("reload-after", List.of("4", "1"), false);
+  static final Setting RELOAD_AFTER = new Setting("reload-after", List.of("4", "1"), false);
 
-  private final Database database;
+  private static final String SERVER = "server";
+
+  /** Who chooses the nodes. If the server does, there is no cache. */
+  static final Setting CHOOSER = new Setting("chooser", List.of("client", SERVER), false);
+
+  private final ConnectionPool pool;
+  private final Runnable release;
   private final ClusterTrace trace;
   private final int reloadAfter;
-
-  /** A scheduler decides in the callback of its last commit, so it never leaves this thread. */
-  private final ExecutorService thread = Executors.newSingleThreadExecutor();
-
+  private final boolean choosesNodes;
   private final Resources[] free;
   private @Nullable Listener listener;
   private int misses;
 
-  /** This closes {@code database}. */
-  public DatabasePlacements(Database database, ClusterTrace trace, Map<String, String> variant) {
-    this.database = database;
+  /** Closing this runs {@code release}. */
+  DatabasePlacements(
+      ConnectionPool pool, Runnable release, ClusterTrace trace, Map<String, String> variant) {
+    this.pool = pool;
+    this.release = release;
     this.trace = trace;
     this.reloadAfter = Integer.parseInt(RELOAD_AFTER.valueIn(variant));
+    this.choosesNodes = CHOOSER.valueIn(variant).equals(SERVER);
     this.free = trace.nodes().toArray(Resources[]::new);
   }
 
   @Override
+  public boolean choosesNodes() {
+    return choosesNodes;
+  }
+
+  @Override
   public void createNodes() {
-    database.createNodes();
+    pool.call(database -> {
+      database.createNodes();
+      return database;
+    });
   }
 
   /** Also checks that no node is overbooked, and that each has what its tasks leave. */
   @Override
   public List<Binding> list() {
-    List<Binding> bindings = database.bindings();
+    List<Binding> bindings = pool.call(Database::bindings);
     List<Resources> left = trace.freeWith(bindings);
-    List<Resources> stored = database.free();
+    List<Resources> stored = pool.call(Database::free);
     for (int node = 0; node < stored.size(); node++) {
       if (!stored.get(node).equals(left.get(node))) {
         throw new SystemFailure(
@@ -72,16 +84,18 @@ public final class DatabasePlacements implements PlacementStore {
 
   @Override
   public CompletableFuture<Answer> commit(Decision decision) {
-    return CompletableFuture.supplyAsync(() -> place(decision), thread);
+    return pool.place(decision).thenApply(chosen -> answer(decision, chosen));
   }
 
-  private Answer place(Decision decision) {
-    int[] chosen = database.place(decision);
+  private Answer answer(Decision decision, int[] chosen) {
     List<Binding> placed = new ArrayList<>();
     for (int i = 0; i < chosen.length; i++) {
       if (chosen[i] >= 0) {
         placed.add(new Binding(chosen[i], decision.choices().get(i).task()));
       }
+    }
+    if (choosesNodes) {
+      return new Answer(placed, 0);
     }
     // A task that fits nowhere in the cache may fit in the database.
     misses += chosen.length == 0 ? 1 : chosen.length - placed.size();
@@ -100,7 +114,7 @@ public final class DatabasePlacements implements PlacementStore {
 
   private void reload() {
     misses = 0;
-    List<Resources> stored = database.free();
+    List<Resources> stored = pool.call(Database::free);
     for (int node = 0; node < stored.size(); node++) {
       Resources level = stored.get(node);
       if (level.isNegative()) {
@@ -115,10 +129,8 @@ public final class DatabasePlacements implements PlacementStore {
     Objects.requireNonNull(listener).measured(node, level);
   }
 
-  /** Closing the connection also ends a call that still waits. */
   @Override
   public void close() {
-    thread.shutdown();
-    database.close();
+    release.run();
   }
 }

@@ -40,8 +40,9 @@ public final class EtcdSystem implements TestedSystem {
   }
 
   @Override
-  public List<Setting> settings(int schedulers) {
-    return Stream.concat(EtcdVariant.settings(schedulers).stream(), Stream.of(COLLECTOR)).toList();
+  public List<Setting> settings(BenchRow row) {
+    return Stream.concat(EtcdVariant.settings(row.clients()).stream(), Stream.of(COLLECTOR))
+        .toList();
   }
 
   /** It needs no warm-up, and its heap grows with the last 100,000 entries of its log. */

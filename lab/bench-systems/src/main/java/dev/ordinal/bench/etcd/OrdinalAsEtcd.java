@@ -33,8 +33,8 @@ public final class OrdinalAsEtcd implements TestedSystem {
   }
 
   @Override
-  public List<Setting> settings(int schedulers) {
-    return EtcdVariant.settings(schedulers);
+  public List<Setting> settings(BenchRow row) {
+    return EtcdVariant.settings(row.clients());
   }
 
   @Override

@@ -80,7 +80,16 @@ final class PostgresDatabase implements Database {
   }
 
   @Override
-  public int[] place(Decision decision) {
+  public boolean pipelines() {
+    return false;
+  }
+
+  @Override
+  public List<int[]> place(List<Decision> decisions) {
+    return decisions.stream().map(this::place).toList();
+  }
+
+  private int[] place(Decision decision) {
     List<Decision.Choice> choices = decision.choices();
     List<Resources> needs = choices.stream().map(each -> trace.need(each.task())).toList();
     // All schedulers lock the nodes of their ends in the same order, so none deadlocks.
@@ -104,12 +113,14 @@ final class PostgresDatabase implements Database {
     return Arrays.stream(chosen.getFirst()).mapToInt(node -> node - 1).toArray();
   }
 
-  /** The nodes of one choice after those of the other, each list ended by 0. */
+  /** The nodes of one choice after those of the other, each list ended by 0; or none at all. */
   private static int[] candidates(List<Decision.Choice> choices) {
     List<Integer> all = new ArrayList<>();
     for (Decision.Choice choice : choices) {
       choice.nodes().forEach(node -> all.add(node + 1));
-      all.add(0);
+      if (!choice.nodes().isEmpty()) {
+        all.add(0);
+      }
     }
     return all.stream().mapToInt(Integer::intValue).toArray();
   }

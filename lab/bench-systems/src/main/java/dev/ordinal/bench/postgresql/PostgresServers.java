@@ -29,7 +29,7 @@ final class PostgresServers implements AutoCloseable {
       List.of(
           "listen_addresses=127.0.0.1",
           "unix_socket_directories=",
-          "max_connections=300",
+          "max_connections=200",
           "shared_buffers=256MB",
           "min_wal_size=1GB",
           "max_wal_size=1GB",

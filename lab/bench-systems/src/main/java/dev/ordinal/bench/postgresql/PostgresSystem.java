@@ -1,6 +1,6 @@
 package dev.ordinal.bench.postgresql;
 
-import dev.ordinal.bench.database.DatabasePlacements;
+import dev.ordinal.bench.database.DatabaseClients;
 import dev.ordinal.bench.database.DatabaseSystem;
 import dev.ordinal.bench.database.KeyWriter;
 import dev.ordinal.bench.placement.ClusterTrace;
@@ -16,6 +16,7 @@ import dev.ordinal.client.Value;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** A primary with synchronous standbys. A stored procedure places the tasks of a commit. */
 public final class PostgresSystem extends DatabaseSystem {
@@ -23,17 +24,21 @@ public final class PostgresSystem extends DatabaseSystem {
       "insert into keys select * from unnest(?, ?)"
           + " on conflict (key) do update set value = excluded.value";
 
+  /** Each connection is a process, so many schedulers share a pool too, as through PgBouncer. */
+  private static final List<Integer> POOLS = List.of(16, 4, 8, 32, 64);
+
   @Override
   public String name() {
     return "postgresql";
   }
 
-  /** A single scheduler has no refusals, so it has nothing to reload. */
   @Override
-  public List<Setting> settings(int schedulers) {
-    return schedulers == 1
-        ? List.of(PostgresDatabase.DESIGN, PostgresDatabase.SYNC)
-        : List.of(PostgresDatabase.DESIGN, PostgresDatabase.SYNC, DatabasePlacements.RELOAD_AFTER);
+  public List<Setting> settings(BenchRow row) {
+    boolean hasPool = row.callsPlacer() || row.clients() > POOLS.getFirst();
+    return Stream.concat(
+            Stream.of(PostgresDatabase.DESIGN, PostgresDatabase.SYNC),
+            DatabaseClients.settings(row, hasPool ? POOLS : List.of()).stream())
+        .toList();
   }
 
   @Override
@@ -45,10 +50,11 @@ public final class PostgresSystem extends DatabaseSystem {
             "Install PostgreSQL 18 (the package postgresql of conda-forge), or name it with"
                 + " --postgresql PATH");
     String version = Programs.version(program, "postgres (PostgreSQL) ");
-    return new Running(version, PostgresServers.start(program, setup));
+    return new Running(version, PostgresServers.start(program, setup), new DatabaseClients());
   }
 
-  private record Running(String version, PostgresServers servers) implements RunningSystem {
+  private record Running(String version, PostgresServers servers, DatabaseClients clients)
+      implements RunningSystem {
     @Override
     public List<Long> pids() {
       return servers.pids();
@@ -69,8 +75,8 @@ public final class PostgresSystem extends DatabaseSystem {
     @Override
     public PlacementStore connectScheduler(
         BenchRow row, ClusterTrace trace, Map<String, String> variant) {
-      return new DatabasePlacements(
-          new PostgresDatabase(servers.connect(), trace, variant), trace, variant);
+      return clients.connect(
+          () -> new PostgresDatabase(servers.connect(), trace, variant), trace, variant);
     }
 
     @Override

@@ -32,12 +32,12 @@ final class SyncingClient implements AutoCloseable {
     return client;
   }
 
-  /** Sends {@code command} and the wait together. */
-  <T> T write(Function<Pipeline, Response<T>> command) {
-    Response<T> answer;
+  /** Sends {@code commands} and one wait together. Their responses can be read afterwards. */
+  <T> T write(Function<Pipeline, T> commands) {
+    T answer;
     Response<Long> synced;
     try (Pipeline pipeline = client.pipelined()) {
-      answer = command.apply(pipeline);
+      answer = commands.apply(pipeline);
       synced = pipeline.waitReplicas(replicas, WAIT_MILLIS_MAX);
     }
     if (synced.get() < replicas) {
@@ -45,7 +45,7 @@ final class SyncingClient implements AutoCloseable {
           "a write needs %d replicas of Valkey, but %d had it after %,d ms"
               .formatted(replicas, synced.get(), WAIT_MILLIS_MAX));
     }
-    return answer.get();
+    return answer;
   }
 
   @Override

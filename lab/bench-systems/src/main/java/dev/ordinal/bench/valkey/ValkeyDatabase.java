@@ -7,6 +7,7 @@ import dev.ordinal.bench.placement.Binding;
 import dev.ordinal.bench.placement.ClusterTrace;
 import dev.ordinal.bench.placement.Decision;
 import dev.ordinal.bench.placement.Resources;
+import io.valkey.Response;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -42,7 +43,7 @@ final class ValkeyDatabase implements Database {
   public void createNodes() {
     ByteBuffer capacities = ByteBuffer.allocate(RESOURCES_BYTES * trace.nodes().size());
     trace.nodes().forEach(node -> put(capacities, node));
-    client.write(pipeline -> pipeline.setnx(FREE, capacities.array()));
+    client.write(pipeline -> pipeline.setnx(FREE, capacities.array())).get();
   }
 
   private static ByteBuffer put(ByteBuffer buffer, Resources resources) {
@@ -72,7 +73,25 @@ final class ValkeyDatabase implements Database {
   }
 
   @Override
-  public int[] place(Decision decision) {
+  public boolean pipelines() {
+    return true;
+  }
+
+  @Override
+  public List<int[]> place(List<Decision> decisions) {
+    List<Response<Object>> answers =
+        client.write(pipeline ->
+            decisions.stream()
+                .map(each -> pipeline.evalsha(script, List.of(FREE, TASKS), arguments(each)))
+                .toList());
+    return answers.stream().map(answer -> nodes((List<?>) answer.get())).toList();
+  }
+
+  private static int[] nodes(List<?> chosen) {
+    return chosen.stream().mapToInt(node -> ((Long) node).intValue()).toArray();
+  }
+
+  private List<byte[]> arguments(Decision decision) {
     List<Decision.Choice> choices = decision.choices();
     ByteBuffer ends = ByteBuffer.allocate(TASK_BYTES * decision.ends().size());
     for (Binding end : decision.ends()) {
@@ -89,10 +108,7 @@ final class ValkeyDatabase implements Database {
       choice.nodes().forEach(wishes::putInt);
       arguments.add(choice.row().toBytes());
     }
-    List<?> chosen =
-        (List<?>)
-            client.write(pipeline -> pipeline.evalsha(script, List.of(FREE, TASKS), arguments));
-    return chosen.stream().mapToInt(node -> ((Long) node).intValue()).toArray();
+    return arguments;
   }
 
   @Override

@@ -1,6 +1,6 @@
 package dev.ordinal.bench.valkey;
 
-import dev.ordinal.bench.database.DatabasePlacements;
+import dev.ordinal.bench.database.DatabaseClients;
 import dev.ordinal.bench.database.DatabaseSystem;
 import dev.ordinal.bench.database.KeyWriter;
 import dev.ordinal.bench.placement.ClusterTrace;
@@ -36,15 +36,17 @@ public final class ValkeySystem extends DatabaseSystem {
           "latency-tracking", "no",
           "repl-diskless-sync-delay", "0");
 
+  /** The callers of one process share a few connections, on which their calls are pipelined. */
+  private static final List<Integer> POOLS = List.of(2, 1, 4, 16);
+
   @Override
   public String name() {
     return "valkey";
   }
 
-  /** A single scheduler has no refusals, so it has nothing to reload. */
   @Override
-  public List<Setting> settings(int schedulers) {
-    return schedulers == 1 ? List.of() : List.of(DatabasePlacements.RELOAD_AFTER);
+  public List<Setting> settings(BenchRow row) {
+    return DatabaseClients.settings(row, row.callsPlacer() ? POOLS : List.of());
   }
 
   @Override
@@ -62,7 +64,7 @@ public final class ValkeySystem extends DatabaseSystem {
         processes.start(command(program, processes, node, setup), Map.of());
       }
       processes.awaitReady(() -> allSync(processes.clientPort(1), setup.replicas() - 1));
-      return new Running(version, processes, setup.replicas() / 2);
+      return new Running(version, processes, setup.replicas() / 2, new DatabaseClients());
     } catch (RuntimeException | InterruptedException | Error failed) {
       processes.close();
       throw failed;
@@ -93,7 +95,8 @@ public final class ValkeySystem extends DatabaseSystem {
   }
 
   /** {@code synchronous} is the number of replicas for which a write waits. */
-  private record Running(String version, ReplicaProcesses processes, int synchronous)
+  private record Running(
+      String version, ReplicaProcesses processes, int synchronous, DatabaseClients clients)
       implements RunningSystem {
     @Override
     public List<Long> pids() {
@@ -113,7 +116,7 @@ public final class ValkeySystem extends DatabaseSystem {
                 rows.entrySet().stream()
                     .flatMap(row -> Stream.of(row.getKey().toBytes(), row.getValue().toBytes()))
                     .toArray(byte[][]::new);
-            client.write(pipeline -> pipeline.mset(words));
+            client.write(pipeline -> pipeline.mset(words)).get();
           },
           client::close);
     }
@@ -121,7 +124,7 @@ public final class ValkeySystem extends DatabaseSystem {
     @Override
     public PlacementStore connectScheduler(
         BenchRow row, ClusterTrace trace, Map<String, String> variant) {
-      return new DatabasePlacements(new ValkeyDatabase(client(), trace), trace, variant);
+      return clients.connect(() -> new ValkeyDatabase(client(), trace), trace, variant);
     }
 
     @Override

@@ -1,6 +1,7 @@
 -- Two designs of an allocator. Each has the table `tasks`, the view `free`, and the procedures `create_nodes` and `place`.
 --
 -- `place` ends the tasks `ends`, and then tries to place the tasks `ids`. `candidates` has the nodes of each, ended by 0.
+-- If it is empty, each task gets the fullest of eight nodes that fit, from a random node on.
 -- `chosen` returns the node of each task, or 0. With `sync_unlocked` it commits without waiting, which frees its locks.
 -- It then waits in a second transaction, whose commit is later in the log.
 
@@ -31,6 +32,9 @@ declare
   ended record;
   n int;
   task int := 1;
+  total int;
+  fitting int;
+  best int;
 begin
   perform pg_advisory_xact_lock(1);
   select cpu, memory, gpu into free_cpu, free_memory, free_gpu from nodes where id = 1;
@@ -51,6 +55,28 @@ begin
       chosen[task] := n;
     end if;
   end loop;
+  if cardinality(candidates) = 0 then
+    total := cardinality(free_cpu);
+    for t in 1..cardinality(ids) loop
+      n := 1 + floor(random() * total);
+      fitting := 0;
+      for i in 1..total loop
+        if free_gpu[n] >= gpus[t] and free_cpu[n] >= cpus[t] and free_memory[n] >= memories[t] then
+          if fitting = 0 or (free_gpu[n], free_cpu[n]) < (free_gpu[best], free_cpu[best]) then
+            best := n;
+          end if;
+          fitting := fitting + 1;
+          exit when fitting = 8;
+        end if;
+        n := n % total + 1;
+      end loop;
+      continue when fitting = 0;
+      free_cpu[best] := free_cpu[best] - cpus[t];
+      free_memory[best] := free_memory[best] - memories[t];
+      free_gpu[best] := free_gpu[best] - gpus[t];
+      chosen[t] := best;
+    end loop;
+  end if;
   update nodes set cpu = free_cpu, memory = free_memory, gpu = free_gpu where id = 1;
   insert into tasks
     select * from (select unnest(ids), unnest(chosen) as node, unnest(cpus), unnest(memories), unnest(gpus), unnest(bodies)) placed
@@ -89,6 +115,8 @@ declare
   ended record;
   n int;
   task int := 1;
+  total int;
+  origin int;
 begin
   foreach ending in array ends loop
     delete from tasks where id = ending returning node, cpu, memory, gpu into ended;
@@ -108,6 +136,27 @@ begin
       end if;
     end if;
   end loop;
+  if cardinality(candidates) = 0 then
+    select max(id) into total from nodes;
+    for t in 1..cardinality(ids) loop
+      origin := 1 + floor(random() * total);
+      foreach n in array array(
+        select id from (
+          (select * from nodes where id >= origin and gpu >= gpus[t] and cpu >= cpus[t] and memory >= memories[t] order by id)
+          union all
+          (select * from nodes where id < origin and gpu >= gpus[t] and cpu >= cpus[t] and memory >= memories[t] order by id)
+          limit 8) fitting
+        order by gpu, cpu)
+      loop
+        perform from nodes where id = n and gpu >= gpus[t] and cpu >= cpus[t] and memory >= memories[t] for no key update skip locked;
+        continue when not found;
+        update nodes set cpu = cpu - cpus[t], memory = memory - memories[t], gpu = gpu - gpus[t] where id = n;
+        insert into tasks values (ids[t], n, cpus[t], memories[t], gpus[t], bodies[t]);
+        chosen[t] := n;
+        exit;
+      end loop;
+    end loop;
+  end if;
   if sync_unlocked then
     set local synchronous_commit = off;
     commit;

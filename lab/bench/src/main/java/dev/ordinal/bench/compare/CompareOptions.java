@@ -42,7 +42,7 @@ final class CompareOptions {
       completionCandidates = RowIds.class,
       description =
           "Rows of the table: ${COMPLETION-CANDIDATES} (default: all but steady-early, put-10m,"
-              + " long-lived, single-* and those with 64 or 256 schedulers).")
+              + " long-lived, single-*, placer-* and those with 64 or 256 schedulers).")
   private List<String> rows = List.of();
 
   @Option(
@@ -51,7 +51,7 @@ final class CompareOptions {
       paramLabel = "SYSTEM",
       description =
           "Systems to measure: ordinal and etcd (the default); postgresql and valkey,"
-              + " which run only the rows of schedulers; ordinal-etcd, which is"
+              + " which run only the rows of placements; ordinal-etcd, which is"
               + " Ordinal with the client of etcd; etcd-plain, which is etcd without tuning; and"
               + " ordinal-untrained, which ignores the training data of the AOT cache.")
   private List<String> systems = List.of();
@@ -220,7 +220,7 @@ final class CompareOptions {
     } else if (plot != null && !plot.toString().matches("(?i).*\\.svg")) {
       problems.add("--plot must end in .svg, was '%s'".formatted(plot));
     }
-    problems.addAll(placing.problems(rows().stream().anyMatch(BenchRow::places)));
+    problems.addAll(placing.problems(rows()));
     return problems;
   }
 

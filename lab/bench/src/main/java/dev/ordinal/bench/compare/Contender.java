@@ -70,7 +70,7 @@ final class Contender implements AutoCloseable {
   /** Replaces replicas that are retired or have other settings, and gives new ones their keys. */
   void prepareForSchedulers(BenchRow row, Tuning tuning) throws InterruptedException {
     Map<String, String> wanted = new HashMap<>(tuning.variant());
-    tested.settings(row.clients()).stream()
+    tested.settings(row).stream()
         .filter(setting -> !setting.isOfReplicas())
         .forEach(setting -> wanted.remove(setting.name()));
     if (isRetired || !wanted.equals(variant)) {

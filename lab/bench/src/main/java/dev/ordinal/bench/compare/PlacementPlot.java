@@ -9,12 +9,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 
 /**
- * The rate against the number of schedulers, as line charts in SVG. Batches and single tasks each
- * have their own scale, and a panel for each policy.
+ * The rate against the number of callers or schedulers, as line charts in SVG. Batches and single
+ * tasks each have their own scale, and a panel for each policy.
  */
 final class PlacementPlot {
   private static final String TITLE = "Placements a second in a cluster that is 90 % full";
@@ -23,6 +24,10 @@ final class PlacementPlot {
   private static final int COLUMNS = 2;
   private static final int TOP = 75;
   private static final int LINE_OF_PANELS = PlotPanel.HEIGHT + 5 * LINE;
+
+  private static final Comparator<BenchRow> KINDS =
+      Comparator.comparing((BenchRow row) -> !row.callsPlacer())
+          .thenComparing(BenchRow::placesSingly);
 
   private PlacementPlot() {}
 
@@ -73,10 +78,10 @@ final class PlacementPlot {
     return svg.document(Math.min(place, COLUMNS) * (LEFT + PlotPanel.WIDTH) + LINE, y);
   }
 
-  /** Batches come first. */
+  /** Callers come before schedulers, and batches before single tasks. */
   private static Collection<List<RowResult>> byKindOfCommit(List<RowResult> results) {
     return results.stream()
-        .collect(groupingBy(each -> each.row().placesSingly(), TreeMap::new, toList()))
+        .collect(groupingBy(RowResult::row, () -> new TreeMap<>(KINDS), toList()))
         .values();
   }
 

@@ -1,5 +1,6 @@
 package dev.ordinal.bench.compare;
 
+import dev.ordinal.bench.system.BenchRow;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -42,11 +43,8 @@ final class PlotPanel {
   /** The origin is the lower left corner. */
   void draw(boolean ownNodes) {
     svg.draw(
-        "<text x='%d' y='%d' text-anchor='middle'>%s, %s</text>",
-        WIDTH / 2,
-        -HEIGHT - LINE,
-        results.getFirst().row().placesSingly() ? "One task in a commit" : "Batches",
-        ownNodes ? "own nodes first" : "on any node");
+        "<text x='%d' y='%d' text-anchor='middle'>%s</text>",
+        WIDTH / 2, -HEIGHT - LINE, title(ownNodes));
     axes();
     for (PlotSeries series : PlotSeries.in(results)) {
       line(
@@ -59,6 +57,15 @@ final class PlotPanel {
     }
   }
 
+  private String title(boolean ownNodes) {
+    BenchRow row = results.getFirst().row();
+    if (row.callsPlacer()) {
+      return row.placesSingly() ? "One task a call" : "Batches of calls";
+    }
+    return (row.placesSingly() ? "One task in a commit" : "Batches")
+        + (ownNodes ? ", own nodes first" : ", on any node");
+  }
+
   private void axes() {
     for (long rate = 0; rate <= top; rate += step) {
       double y = y((double) rate);
@@ -68,7 +75,11 @@ final class PlotPanel {
     for (int count : counts) {
       svg.draw("<text x='%.1f' y='%d' text-anchor='middle'>%d</text>", x(count), LINE, count);
     }
-    svg.draw("<text x='%d' y='%d' text-anchor='middle'>schedulers</text>", WIDTH / 2, 2 * LINE);
+    svg.draw(
+        "<text x='%d' y='%d' text-anchor='middle'>%s</text>",
+        WIDTH / 2,
+        2 * LINE,
+        results.getFirst().row().callsPlacer() ? "callers in one process" : "competing schedulers");
   }
 
   /** A point is the median, and its vertical line spans all windows. */

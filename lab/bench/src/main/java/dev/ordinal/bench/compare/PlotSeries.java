@@ -33,6 +33,9 @@ record PlotSeries(String label, String colour, boolean isDashed) {
     if (!isTrained && !system.equals(OrdinalSystem.NAME_UNTRAINED)) {
       return PEERS.getOrDefault(system, new PlotSeries(system, "#343a40"));
     }
+    if (result.row().callsPlacer()) {
+      return new PlotSeries(system + ", placer", isTrained ? "#1098ad" : "#ae3ec9");
+    }
     if (result.row().placesByPools()) {
       return new PlotSeries(system + ", pools", isTrained ? "#14508f" : "#5f3dc4");
     }

@@ -47,13 +47,17 @@ final class ScenarioOptions {
   private @Nullable ClusterTrace trace;
 
   /** Reads the files. Returns what is wrong, in words. */
-  List<String> problems(boolean hasSchedulers) {
-    if (!hasSchedulers && (bothPolicies || !notes().isEmpty())) {
+  List<String> problems(List<BenchRow> rows) {
+    if (rows.stream().noneMatch(BenchRow::places) && (bothPolicies || !notes().isEmpty())) {
       return List.of(
           "--own-nodes, --both-policies, --nodes and --pods need a row of schedulers in --rows");
     }
     if (ownNodes && bothPolicies) {
       return List.of("--own-nodes and --both-policies exclude each other");
+    }
+    if ((ownNodes || bothPolicies) && rows.stream().anyMatch(BenchRow::callsPlacer)) {
+      return List.of(
+          "callers own no nodes: measure placer-* without --own-nodes and --both-policies");
     }
     try {
       return trace().hasWork()

@@ -41,11 +41,16 @@ final class SchedulerRows {
 
     /** Equal for the entries that run the same code. */
     List<?> mechanism() {
-      return List.of(contender, row.placesByPools(), row.placesByReadSets(), row.placesSingly());
+      return List.of(
+          contender,
+          row.placesByPools(),
+          row.placesByReadSets(),
+          row.placesSingly(),
+          row.callsPlacer());
     }
 
     List<Setting> settings() {
-      return contender.tested().settings(schedulers());
+      return contender.tested().settings(row);
     }
   }
 

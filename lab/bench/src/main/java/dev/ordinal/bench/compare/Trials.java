@@ -40,7 +40,7 @@ final class Trials {
     climb(batches.stream().map(first::withBatch).toList());
     for (Setting setting : settings) {
       Tuning base = best().tuning();
-      climb(
+      tryAll(
           setting.values().stream().skip(1).map(each -> base.with(setting.name(), each)).toList());
     }
     return best().tuning();

@@ -2,6 +2,7 @@ package dev.ordinal.bench.load;
 
 import dev.ordinal.bench.placement.Binding;
 import dev.ordinal.bench.placement.CompetingScheduler;
+import dev.ordinal.bench.placement.Participant;
 import dev.ordinal.bench.placement.PlacementStore;
 import dev.ordinal.bench.placement.PlacementTally;
 import dev.ordinal.bench.placement.Scenario;
@@ -20,7 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * The load of competing schedulers. It continues on the tasks that an earlier load has left.
+ * The load of schedulers or callers. It continues on the tasks that an earlier load has left.
  *
  * <p>It can pause while another system is measured. The schedulers then keep their connections,
  * their caches and their refused tasks, so even a short window shows their steady state.
@@ -35,7 +36,7 @@ public final class CompetingPlacements implements RowLoad {
   private final Map<String, Long> findings = new TreeMap<>();
   private final Scenario scenario;
   private final RandomRows rows = new RandomRows(1, ROW_BYTES, 1);
-  private final List<CompetingScheduler> schedulers;
+  private final List<Participant> schedulers;
   private final AtomicLong rounds = new AtomicLong();
   private Lanes lanes;
   private boolean isPaused;
@@ -56,7 +57,7 @@ public final class CompetingPlacements implements RowLoad {
       while (stores.size() < tuning.connections()) {
         stores.add(connect.get());
       }
-      this.schedulers = follow(stores, present, tuning.batch());
+      this.schedulers = join(stores, present, tuning.batch());
       this.lanes = startRounds();
     } catch (RuntimeException | Error failed) {
       disconnect();
@@ -111,8 +112,7 @@ public final class CompetingPlacements implements RowLoad {
 
   private List<Binding> fill(PlacementStore store) {
     store.createNodes();
-    CompetingScheduler alone =
-        follow(List.of(store), List.of(), CompetingScheduler.BATCH_MAX).getFirst();
+    Participant alone = join(List.of(store), List.of(), CompetingScheduler.BATCH_MAX).getFirst();
     for (int round = 0; round < FILLING_ROUNDS_MAX && !alone.isFull(); round++) {
       alone.round().orTimeout(ROUND_SECONDS_MAX, TimeUnit.SECONDS).join();
     }
@@ -120,19 +120,18 @@ public final class CompetingPlacements implements RowLoad {
     return alone.running();
   }
 
-  private List<CompetingScheduler> follow(
+  private List<Participant> join(
       List<PlacementStore> connections, List<Binding> present, int batch) {
     List<Binding> byAge = present.stream().sorted(Comparator.comparingLong(Binding::task)).toList();
     AtomicLong tasks = new AtomicLong(byAge.isEmpty() ? 0 : byAge.getLast().task());
     var run =
         new CompetingScheduler.Run(
             scenario, byAge, connections.size(), batch, tasks::incrementAndGet, rows::value, tally);
-    List<CompetingScheduler> following = new ArrayList<>();
+    List<Participant> joined = new ArrayList<>();
     for (PlacementStore store : connections) {
-      following.add(new CompetingScheduler(run, following.size(), store));
-      store.follow(following.getLast());
+      joined.add(Participant.of(run, joined.size(), store));
     }
-    return following;
+    return joined;
   }
 
   @Override
@@ -159,7 +158,7 @@ public final class CompetingPlacements implements RowLoad {
 
   private void compareWithStore() {
     Set<Binding> stored = new HashSet<>(stores.getFirst().list());
-    for (CompetingScheduler scheduler : schedulers) {
+    for (Participant scheduler : schedulers) {
       for (Binding binding : scheduler.running()) {
         if (!stored.remove(binding)) {
           findings.merge("the store lacks an acknowledged task", 1L, Long::sum);

@@ -17,7 +17,7 @@ import org.HdrHistogram.Recorder;
  * An open loop: operations start at a fixed rate, whether or not earlier ones are answered. So a
  * pause of the system counts once for each operation that it delays.
  */
-final class FixedRate implements RowLoad {
+public final class FixedRate implements RowLoad {
   private static final int UNDER_WAY_MAX = 10_000;
   private static final int DIGITS = 3;
 
@@ -32,7 +32,7 @@ final class FixedRate implements RowLoad {
 
   private FixedRate() {}
 
-  static FixedRate start(int perSecond, Lanes.Lane operations) {
+  public static FixedRate start(int perSecond, Lanes.Lane operations) {
     FixedRate load = new FixedRate();
     long period = Duration.ofSeconds(1).dividedBy(perSecond).toNanos();
     AtomicLong due = new AtomicLong(System.nanoTime());

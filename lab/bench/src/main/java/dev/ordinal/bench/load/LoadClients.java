@@ -115,6 +115,10 @@ public final class LoadClients implements AutoCloseable {
           SINGLE_1,
           SINGLE_16,
           SINGLE_256,
+          PLACER_1,
+          PLACER_16,
+          PLACER_256,
+          PLACER_BATCHES,
           LONG_LIVED ->
           throw new IllegalArgumentException(workload + " have no lanes");
     };

@@ -2,28 +2,15 @@ package dev.ordinal.bench.placement;
 
 import dev.ordinal.client.Value;
 import dev.ordinal.demo.scheduler.Scheduler;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A {@link Scheduler} with its own connection and cache. In each round it ends its oldest tasks and
- * places new ones, so that it keeps its part of a cluster that is 90 % full.
- *
- * <p>A task that fits nowhere is skipped, as long as the {@link SkipBudget} allows that. Otherwise
- * it waits, and the next round ends one more task for it. So a list of tasks that cannot fill 90 %
- * lowers the allocation, and no store gains by skipping.
- */
-public final class CompetingScheduler implements PlacementStore.Listener {
+/** A {@link Scheduler} with its own cache, which chooses the nodes of its tasks. */
+public final class CompetingScheduler implements Participant, PlacementStore.Listener {
   /** The largest batch. With its ends, it stays within every system's limit of operations. */
   public static final int BATCH_MAX = 128;
 
@@ -33,28 +20,17 @@ public final class CompetingScheduler implements PlacementStore.Listener {
    */
   public static final int TASKS_UNDER_WAY_MAX = 2_048;
 
-  private static final int ENDS_MAX = 2 * BATCH_MAX;
-  private static final double ALLOCATION = 0.9;
-
   private final Run run;
   private final PlacementStore store;
   private final ClusterCache cache;
   private final ClusterTrace trace;
   private final NodeChoice policy;
-  private final ToLongFunction<Resources> scarcest;
-  private final long share;
-  private final Queue<Binding> running = new ArrayDeque<>();
-
+  private final OwnTasks tasks;
   private final Scheduler<Long, Integer> scheduler;
-
-  /** The time of the first attempt, for each waiting task. */
-  private final Map<Long, Long> firstAttempts = new HashMap<>();
 
   /** The waiting tasks that fitted nowhere in the last round. */
   private int unfit;
 
-  private long held;
-  private long lastPlaced;
   private long position;
   private long awaitedPosition;
   private CompletableFuture<Long> caughtUp = CompletableFuture.completedFuture(0L);
@@ -83,61 +59,42 @@ public final class CompetingScheduler implements PlacementStore.Listener {
     this.store = store;
     this.scheduler = new Scheduler<>(run.batch);
     this.trace = run.scenario.trace();
-    this.scarcest = trace.scarcest();
     this.cache = new ClusterCache(trace, run.present);
     this.policy = new NodeChoice(run.scenario, index, run.schedulers);
-    this.share = (long) (ALLOCATION * trace.capacity(scarcest) / run.schedulers);
-    for (int i = index; i < run.present.size(); i += run.schedulers) {
-      hold(run.present.get(i));
-    }
+    this.tasks = new OwnTasks(run, index);
   }
 
   /** Decides and commits. The future completes when the cache knows the result. */
+  @Override
   public CompletableFuture<?> round() {
     return store.commit(decide()).thenCompose(this::answered);
   }
 
-  /** The tasks that the store has acknowledged, and that this scheduler has not ended. */
+  @Override
   public synchronized List<Binding> running() {
-    return List.copyOf(running);
+    return tasks.running();
   }
 
-  /** Whether the next round must end tasks to stay within this scheduler's part. */
+  @Override
   public synchronized boolean isFull() {
-    return held + lastPlaced > share;
+    return tasks.isFull();
   }
 
   private synchronized Decision decide() {
     run.tally.decided(cache.allocation());
-    List<Binding> ends = new ArrayList<>();
-    while (isFull() && canEnd(ends)) {
-      ends.add(endOldest());
-    }
-    for (int i = 0; i < unfit && canEnd(ends); i++) {
-      ends.add(endOldest());
-    }
+    List<Binding> ends = tasks.takeEnds(unfit);
     List<Decision.Choice> choices = new ArrayList<>();
     for (Scheduler.Choice<Long, Integer> each : scheduler.decide(new Batch(ends))) {
       int placementsSeen = cache.placementsSeen(each.candidates().getFirst());
       choices.add(
           new Decision.Choice(each.task(), each.candidates(), placementsSeen, run.rows.get()));
     }
-    if (choices.isEmpty() && ends.isEmpty() && !running.isEmpty()) {
+    if (choices.isEmpty() && ends.isEmpty()) {
       // A transaction must do something.
-      ends.add(endOldest());
+      tasks.endOldest(ends);
     }
     unfit = scheduler.waiting() - choices.size();
     return new Decision(position, ends, choices);
-  }
-
-  private boolean canEnd(List<Binding> ends) {
-    return ends.size() < ENDS_MAX && !running.isEmpty();
-  }
-
-  private Binding endOldest() {
-    Binding oldest = running.remove();
-    held -= scarcest.applyAsLong(trace.need(oldest.task()));
-    return oldest;
   }
 
   /** The tasks of one round, and the capacity that is free after its ends. */
@@ -152,13 +109,7 @@ public final class CompetingScheduler implements PlacementStore.Listener {
 
     @Override
     public @Nullable Long nextTask() {
-      if (drawn++ >= trace.requests().size()) {
-        return null;
-      }
-      Long task = run.tasks.getAsLong();
-      firstAttempts.put(task, now);
-      run.tally.skips().taskArrived();
-      return task;
+      return drawn++ < trace.requests().size() ? tasks.arrive(now) : null;
     }
 
     @Override
@@ -173,29 +124,13 @@ public final class CompetingScheduler implements PlacementStore.Listener {
 
     @Override
     public boolean givesUp(Long task) {
-      // Without a task to end, waiting would not help.
-      boolean isSkipped =
-          run.tally.skips().trySkip()
-              || running.isEmpty()
-              || !trace.fitsAnEmptyNode(trace.need(task));
-      if (isSkipped) {
-        firstAttempts.remove(task);
-        run.tally.skipped();
-      }
-      return isSkipped;
+      return tasks.skips(task);
     }
   }
 
   private synchronized CompletableFuture<Long> answered(PlacementStore.Answer answer) {
-    long now = run.tally.now();
-    long before = held;
-    for (Binding binding : answer.placed()) {
-      Long task = binding.task();
-      scheduler.placed(task);
-      run.tally.placed(now - Objects.requireNonNull(firstAttempts.remove(task)));
-      hold(binding);
-    }
-    lastPlaced = held - before;
+    tasks.placed(answer.placed());
+    answer.placed().forEach(binding -> scheduler.placed(binding.task()));
     run.tally.refused(scheduler.waiting() - unfit);
     if (failure != null) {
       return CompletableFuture.failedFuture(failure);
@@ -206,11 +141,6 @@ public final class CompetingScheduler implements PlacementStore.Listener {
             ? CompletableFuture.completedFuture(position)
             : new CompletableFuture<>();
     return caughtUp;
-  }
-
-  private void hold(Binding binding) {
-    running.add(binding);
-    held += scarcest.applyAsLong(trace.need(binding.task()));
   }
 
   @Override

@@ -14,7 +14,7 @@ import java.util.Map;
  */
 public record Decision(long position, List<Binding> ends, List<Choice> choices) {
   /**
-   * The nodes for one task, the best first.
+   * The nodes for one task, the best first. There are none if the store chooses.
    *
    * @param placementsSeen how many placements on the first node the cache has received
    */

@@ -34,8 +34,18 @@ public interface PlacementStore extends AutoCloseable {
   /** Reads all bindings. */
   List<Binding> list();
 
-  /** Delivers the present position, and then every commit. Nobody writes during this call. */
-  void follow(Listener listener);
+  /** Whether the store chooses each task's node. It then refuses only tasks that fit nowhere. */
+  default boolean choosesNodes() {
+    return false;
+  }
+
+  /**
+   * Delivers the present position, and then every commit. Nobody writes during this call. A store
+   * that always {@linkplain #choosesNodes chooses} has no listeners.
+   */
+  default void follow(Listener listener) {
+    throw new UnsupportedOperationException("this store chooses the nodes, so it feeds no cache");
+  }
 
   /**
    * Delivers the present position after a pause, in which the store may have dropped the history of

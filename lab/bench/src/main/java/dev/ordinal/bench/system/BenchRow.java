@@ -79,6 +79,14 @@ public enum BenchRow {
   SINGLE_16("single-16", 16, 1, Figure.RATE),
   /** As {@link #SINGLE_1}, with 256 competing schedulers. */
   SINGLE_256("single-256", 256, 1, Figure.RATE),
+  /** One caller asks for the placement of one task at a time. Ordinal's placer chooses. */
+  PLACER_1("placer-1", 1, 1, Figure.RATE),
+  /** As {@link #PLACER_1}, with 16 callers in one process. */
+  PLACER_16("placer-16", 16, 1, Figure.RATE),
+  /** As {@link #PLACER_1}, with 256 callers in one process. */
+  PLACER_256("placer-256", 256, 1, Figure.RATE),
+  /** As {@link #PLACER_16}, with a batch of tasks at a time. */
+  PLACER_BATCHES("placer-batches", 16, 1, Figure.RATE),
   /** As {@link #POOLS_16}, on every system, with tasks that outlive several checkpoints. */
   LONG_LIVED("long-lived", 16, 1, Figure.RATE);
 
@@ -124,7 +132,7 @@ public enum BenchRow {
     return id;
   }
 
-  /** The rows that other stores than Ordinal are measured in. */
+  /** The rows that are measured through etcd's API. */
   public static Set<BenchRow> common() {
     return EnumSet.complementOf(
         EnumSet.of(
@@ -138,13 +146,18 @@ public enum BenchRow {
             POOLS,
             POOLS_16,
             POOLS_64,
-            POOLS_256));
+            POOLS_256,
+            PLACER_1,
+            PLACER_16,
+            PLACER_256,
+            PLACER_BATCHES));
   }
 
   /** Whether it runs if no rows are named. The others take long. */
   public boolean isDefault() {
     return !EnumSet.of(STEADY_EARLY, PUT_10M, LONG_LIVED).contains(this)
         && !placesSingly()
+        && !callsPlacer()
         && !(places() && clients >= 64);
   }
 
@@ -161,16 +174,22 @@ public enum BenchRow {
     };
   }
 
-  /** Whether its clients are schedulers. */
+  /** Whether its clients are schedulers or callers. */
   public boolean places() {
     return placesByPools()
         || EnumSet.of(PLACEMENTS_1, PLACEMENTS, PLACEMENTS_16, PLACEMENTS_64, PLACEMENTS_256)
             .contains(ofOthers());
   }
 
-  /** Whether its clients are schedulers that place one task in a commit. */
+  /** Whether each of its clients places one task at a time. */
   public boolean placesSingly() {
-    return EnumSet.of(SINGLE_1, SINGLE_16, SINGLE_256).contains(this);
+    return EnumSet.of(SINGLE_1, SINGLE_16, SINGLE_256, PLACER_1, PLACER_16, PLACER_256)
+        .contains(this);
+  }
+
+  /** Whether its clients are callers in one process, which may let the server choose the nodes. */
+  public boolean callsPlacer() {
+    return EnumSet.of(PLACER_1, PLACER_16, PLACER_256, PLACER_BATCHES).contains(this);
   }
 
   /** Whether its clients are schedulers that do without Ordinal's counters and alternatives. */
@@ -178,9 +197,10 @@ public enum BenchRow {
     return EnumSet.of(READ_SETS_1, READ_SETS, READ_SETS_16).contains(this);
   }
 
-  /** Whether its clients are schedulers that use resource pools on Ordinal. */
+  /** Whether its clients use resource pools on Ordinal. */
   public boolean placesByPools() {
     return placesSingly()
+        || callsPlacer()
         || EnumSet.of(POOLS_1, POOLS, POOLS_16, POOLS_64, POOLS_256, LONG_LIVED).contains(this);
   }
 

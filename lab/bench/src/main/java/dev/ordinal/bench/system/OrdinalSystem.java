@@ -63,11 +63,19 @@ public final class OrdinalSystem implements TestedSystem {
   }
 
   @Override
+  public List<Setting> settings(BenchRow row) {
+    return row.callsPlacer() ? List.of(PlacerCallers.ENDS) : List.of();
+  }
+
+  @Override
   public RunningSystem start(SystemSetup setup) throws InterruptedException {
     LocalCluster cluster = startReplicas(launcher(), setup, layout -> layout);
     OrdinalClient observer =
         OrdinalClient.builder(cluster.addresses()).name("bench-observer").build();
-    return new Running(cluster, observer);
+    PlacerCallers callers =
+        new PlacerCallers(
+            () -> OrdinalClient.builder(cluster.addresses()).name("bench-callers").build());
+    return new Running(cluster, observer, callers);
   }
 
   private Launcher launcher() {
@@ -147,7 +155,8 @@ public final class OrdinalSystem implements TestedSystem {
     }
   }
 
-  private record Running(LocalCluster cluster, OrdinalClient observer) implements RunningSystem {
+  private record Running(LocalCluster cluster, OrdinalClient observer, PlacerCallers callers)
+      implements RunningSystem {
     @Override
     public String version() {
       return versionOf(cluster);
@@ -177,6 +186,9 @@ public final class OrdinalSystem implements TestedSystem {
     @Override
     public PlacementStore connectScheduler(
         BenchRow row, ClusterTrace trace, Map<String, String> variant) {
+      if (row.callsPlacer()) {
+        return callers.connect(trace, variant);
+      }
       return scheduler(
           OrdinalClient.builder(cluster.addresses()).name("bench-scheduler").build(), row, trace);
     }

@@ -17,7 +17,7 @@ public interface RunningSystem extends AutoCloseable {
   /** A new client for this workload. */
   Driver connect(BenchRow workload);
 
-  /** A new connection for a scheduler. {@code variant} has values for the {@link Setting}s. */
+  /** Connects a scheduler or a caller. {@code variant} has values for the {@link Setting}s. */
   PlacementStore connectScheduler(BenchRow row, ClusterTrace trace, Map<String, String> variant);
 
   /**

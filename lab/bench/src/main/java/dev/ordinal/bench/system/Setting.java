@@ -7,7 +7,7 @@ import java.util.Map;
  * A choice in how a system serves schedulers, which trials decide. A value for each setting of a
  * system is a <i>variant</i>.
  *
- * @param values in the order in which they are tried
+ * @param values the first is used until trials have chosen
  * @param isOfReplicas whether another value needs new replicas
  */
 public record Setting(String name, List<String> values, boolean isOfReplicas) {

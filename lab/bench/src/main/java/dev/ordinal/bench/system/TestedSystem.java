@@ -13,11 +13,13 @@ public interface TestedSystem {
 
   /** Why {@code row} is not among its {@link #workloads}. */
   default String whyNot(BenchRow row) {
-    return "only Ordinal is measured there";
+    return row.callsPlacer()
+        ? "its server can neither choose a node nor check its capacity"
+        : "only Ordinal is measured there";
   }
 
-  /** What trials choose, beside the batch, in a row with this number of schedulers. */
-  default List<Setting> settings(int schedulers) {
+  /** What trials choose, beside the batch, in a row of schedulers or callers. */
+  default List<Setting> settings(BenchRow row) {
     return List.of();
   }
 

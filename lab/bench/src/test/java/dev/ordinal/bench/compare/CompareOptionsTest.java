@@ -24,7 +24,7 @@ class CompareOptionsTest {
         + " create-delete, put-4k, put-1m, txn-1m, put-10m, placements-1, pools-1, read-sets-1,"
         + " placements, pools, read-sets, placements-16, pools-16, read-sets-16,"
         + " placements-64, pools-64, placements-256, pools-256, single-1, single-16,"
-        + " single-256, long-lived, was ''get'''",
+        + " single-256, placer-1, placer-16, placer-256, placer-batches, long-lived, was ''get'''",
     "--systems, consul, '--systems must be one of ordinal, etcd, rival, was ''consul'''",
     "--keys, 1000001, '--keys above 1,000,000 needs --systems ordinal, was 1,000,001'",
     "--plot, /no/a.svg, '--plot must name a file in a folder that exists, was ''/no/a.svg'''",
@@ -61,6 +61,7 @@ class CompareOptionsTest {
         .contains(BenchRow.STEADY_COLD, BenchRow.PUT_1M, BenchRow.POOLS_16)
         .doesNotContain(
             BenchRow.SINGLE_1,
+            BenchRow.PLACER_BATCHES,
             BenchRow.LONG_LIVED,
             BenchRow.PUT_10M,
             BenchRow.POOLS_64,
@@ -136,6 +137,13 @@ class CompareOptionsTest {
     assertThat(both.policies(16)).containsExactly(true, false);
     assertThat(options("--both-policies", "--own-nodes").problems(SYSTEMS))
         .containsExactly("--own-nodes and --both-policies exclude each other");
+  }
+
+  @Test
+  void callersHaveNoPolicyOfOwnNodes() {
+    assertThat(options("--rows=pools-16,placer-16", "--both-policies").problems(SYSTEMS))
+        .containsExactly(
+            "callers own no nodes: measure placer-* without --own-nodes and --both-policies");
   }
 
   @Test

@@ -61,6 +61,30 @@ class PlacementPlotTest {
   }
 
   @Test
+  void callersComeFirstInPanelsOfTheirOwnAlsoWhereAPeerWins() {
+    String plot =
+        PlacementPlot.of(
+            List.of(
+                Results.result(BenchRow.SINGLE_16, "ordinal", 3_000, 1),
+                Results.result(BenchRow.PLACER_16, "ordinal", 3_000, 1),
+                Results.result(BenchRow.PLACER_256, "ordinal", 6_000, 1),
+                Results.result(BenchRow.PLACER_BATCHES, "ordinal", 20_000, 1),
+                Results.result(BenchRow.PLACER_BATCHES, "postgresql", 40_000, 1)));
+
+    assertThat(plot)
+        .containsSubsequence(
+            "Batches of calls",
+            "points='160.0,-120.0'",
+            "points='160.0,-240.0'",
+            "One task a call",
+            "callers in one process",
+            "points='20.0,-120.0 300.0,-240.0'",
+            "One task in a commit",
+            "competing schedulers",
+            "ordinal, placer");
+  }
+
+  @Test
   void aFailedRunLeavesTheLastPlot(@TempDir Path folder) {
     Path file = folder.resolve("plot.svg");
     RowResult good = Results.result(BenchRow.PLACEMENTS_16, "etcd", 1_000, 1);

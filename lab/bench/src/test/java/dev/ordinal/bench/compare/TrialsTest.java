@@ -25,7 +25,8 @@ class TrialsTest {
   }
 
   @Test
-  void theSearchFollowsEachSettingAsLongAsItHelps() throws InterruptedException {
+  void theSearchFollowsTheBatchAsLongAsItHelpsAndTriesEachValueOfASetting()
+      throws InterruptedException {
     Trials trials =
         of(each ->
             200
@@ -38,7 +39,7 @@ class TrialsTest {
             new Tuning(16, 128, Map.of("nodes", "1", "keys", "large")),
             BATCHES,
             List.of(
-                new Setting("nodes", List.of("1", "3", "8"), false),
+                new Setting("nodes", List.of("1", "8", "3"), false),
                 new Setting("keys", List.of("large", "small"), false)));
 
     assertThat(best).isEqualTo(new Tuning(16, 32, Map.of("nodes", "3", "keys", "large")));

@@ -9,6 +9,7 @@ import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.Driver;
 import dev.ordinal.bench.system.OrdinalDriver;
 import dev.ordinal.bench.system.OrdinalSystem;
+import dev.ordinal.bench.system.PlacerCallers;
 import dev.ordinal.bench.system.RunningSystem;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +48,11 @@ class LoadClientsIT {
       compete(system, client, BenchRow.PLACEMENTS);
       compete(system, client, BenchRow.READ_SETS);
       compete(system, client, BenchRow.POOLS);
+      PlacerCallers callers = new PlacerCallers(system::client);
+      for (String ends : List.of("in-call", "before")) {
+        compete(
+            trace -> callers.connect(trace, Map.of("ends", ends)), client, BenchRow.PLACER_BATCHES);
+      }
 
       assertThat(client.snapshot().scan(KeyRange.prefix(RandomRows.PREFIX)).count())
           .as("each lane leaves at most nine of its keys")
@@ -61,14 +68,17 @@ class LoadClientsIT {
     assertThat(clients.load().failures()).as(row.id()).isEmpty();
   }
 
-  /** The schedulers continue after a pause, in which others write and the history is dropped. */
   private static void compete(RunningSystem system, OrdinalClient observer, BenchRow row) {
+    compete(trace -> system.connectScheduler(row, trace, Map.of()), observer, row);
+  }
+
+  /** The schedulers continue after a pause, in which others write and the history is dropped. */
+  private static void compete(
+      Function<ClusterTrace, PlacementStore> connect, OrdinalClient observer, BenchRow row) {
     ClusterTrace trace = ClusterTrace.builtIn();
     CompetingPlacements load =
         new CompetingPlacements(
-            () -> system.connectScheduler(row, trace, Map.of()),
-            new Scenario(trace, false),
-            new Tuning(3, 32));
+            () -> connect.apply(trace), new Scenario(trace, false), new Tuning(3, 32));
     try {
       await(load, row, 250);
       load.pause();
