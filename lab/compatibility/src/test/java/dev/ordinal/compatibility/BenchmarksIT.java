@@ -98,6 +98,22 @@ class BenchmarksIT {
   }
 
   @Test
+  void eachLanguagePacksBothClusters() throws Exception {
+    Go.require();
+
+    assertThat(shell("PYTHON=" + Python.recent() + " lab/bench/placer/measure packing 1 1 0"))
+        .containsPattern("Java +[1-9].*\\) +[1-9].*\\) +\\d")
+        .containsPattern("Python +[1-9].*\\) +[1-9].*\\) +\\d")
+        .containsPattern("Go +[1-9].*\\) +[1-9].*\\) +\\d");
+  }
+
+  @Test
+  void aTaskThatFitsIsMeasuredBesideCallsThatWaitAndCommitNothing() throws Exception {
+    assertThat(shell("lab/bench/placer/measure waiting 300 1 1"))
+        .containsPattern("\n +300 +\\d+ +0( +[\\d.]+){3}\n");
+  }
+
+  @Test
   void backupsAreSavedRestoredAndFollowed() throws Exception {
     LabScript.requireFolder("ETCD_BIN", "ORDINAL_ETCD");
 
