@@ -179,6 +179,8 @@ public sealed interface Rule {
   private static @Nullable Grant grant(String row, UnaryOperator<byte[]> written) {
     String[] words = row.split("/", 3);
     Right right = words.length == 3 ? Right.of(words[1]) : null;
-    return right == null ? null : new Grant(utf8(words[0]), right, Key.wrap(written.apply(bytes(words[2]).bytes())));
+    return right == null
+        ? null
+        : new Grant(utf8(words[0]), right, Key.wrap(written.apply(bytes(words[2]).bytes())));
   }
 }

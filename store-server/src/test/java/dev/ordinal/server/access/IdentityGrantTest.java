@@ -116,7 +116,10 @@ class IdentityGrantTest {
     Rule own = write("run/{identity}/");
     Rule n1 = new Rule.Member("r", "n1");
 
-    assertThat(remaining(write("run/n1/a/"), own, n1)).singleElement().asString().contains("n1 may");
+    assertThat(remaining(write("run/n1/a/"), own, n1))
+        .singleElement()
+        .asString()
+        .contains("n1 may");
     assertThat(remaining(write("run/n10/"), own, n1)).isEmpty();
     assertThat(remaining(write("run/n1/"), own, ALL)).isEmpty();
     assertThat(remaining(own, write("run/"))).hasSize(1);

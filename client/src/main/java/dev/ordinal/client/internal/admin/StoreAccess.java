@@ -49,7 +49,8 @@ final class StoreAccess implements AccessControl {
         calls.ask(
             AccessGrpc.getShowMethod(), ShowAccessRequest.getDefaultInstance(), Calls.Route.ANY);
     List<AccessRule> rules = known(reply.getRulesList());
-    boolean isText = rules.stream().anyMatch(StoreAccess::hasIdentity) && !fillsIdentity(Calls.Route.ANY);
+    boolean isText =
+        rules.stream().anyMatch(StoreAccess::hasIdentity) && !fillsIdentity(Calls.Route.ANY);
     return new AccessRules(
         reply.getIdentity(), isText ? rules.stream().map(StoreAccess::quoted).toList() : rules);
   }

@@ -169,7 +169,9 @@ public final class AccessVerb {
     }
   }
 
-  @Command(name = "grant", description = {
+  @Command(
+      name = "grant",
+      description = {
         "Gives rights to a role, and the role to identities.",
         "In a PREFIX, a part {identity} stands for the caller's name, as in run/{identity}/."
       })

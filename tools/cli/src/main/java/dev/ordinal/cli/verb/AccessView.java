@@ -99,7 +99,11 @@ record AccessView(
             .filter(member -> member.identity().equals(who) || member.identity().equals("*"))
             .toList();
     List<String> roles = own.stream().map(Member::role).toList();
-    List<Grant> rights = grants.stream().filter(grant -> roles.contains(grant.role())).flatMap(grant -> grant.givenTo(who).stream()).toList();
+    List<Grant> rights =
+        grants.stream()
+            .filter(grant -> roles.contains(grant.role()))
+            .flatMap(grant -> grant.givenTo(who).stream())
+            .toList();
     return new AccessView(who, enforced, rights, own, List.of(), List.of());
   }
 
