@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** What the demo prints at its end; its components are the fields of {@code --json}. */
 record DemoReport(
     long placed,
     long unplaced,
+    @Nullable Shortage shortage,
     long attempts,
     long conflicts,
     Map<String, Long> conflictsByKind,
@@ -78,7 +80,8 @@ record DemoReport(
   record Times(double seconds, Timeline.Parts parts) {}
 
   /** What became of the tasks, by scheduler and by class. */
-  record Work(List<SchedulerReport> members, List<QosTally.Line> classes) {}
+  record Work(
+      List<SchedulerReport> members, List<QosTally.Line> classes, @Nullable Shortage shortage) {}
 
   static DemoReport of(
       Work work,
@@ -94,6 +97,7 @@ record DemoReport(
     return new DemoReport(
         schedulers.stream().mapToLong(Scheduler::placed).sum(),
         schedulers.stream().mapToLong(Scheduler::unplaced).sum(),
+        work.shortage(),
         schedulers.stream().mapToLong(Scheduler::attempts).sum(),
         byKind.values().stream().mapToLong(Long::longValue).sum(),
         byKind,

@@ -6,6 +6,8 @@ import dev.ordinal.cli.extension.InstalledConsole;
 import dev.ordinal.cli.print.Printer;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.admin.ReplicaStatus;
+import dev.ordinal.demo.model.Node;
+import dev.ordinal.demo.model.PendingTask;
 import dev.ordinal.demo.model.Placement;
 import dev.ordinal.demo.pool.PoolSchedulers;
 import dev.ordinal.demo.run.SchedulerListener;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -188,12 +191,25 @@ public final class DemoVerb extends Verb {
               .verify(client, acknowledged, classes.preempted());
       List<ReplicaStatus> statuses = addresses.stream().map(client.admin()::status).toList();
       return DemoReport.of(
-          new DemoReport.Work(members, classes.lines(workload.tasks())),
+          new DemoReport.Work(
+              members, classes.lines(workload.tasks()), shortage(workload, acknowledged, members)),
           verification,
           leaders.changes(),
           new DemoReport.Times(seconds, timeline.parts()),
           statuses);
     }
+  }
+
+  private static @Nullable Shortage shortage(
+      PlacementWorkload workload, List<Placement> placed, List<SchedulerReport> members) {
+    return Shortage.of(
+            workload.cluster().nodes().stream().map(Node::shape).toList(),
+            placed.stream().map(each -> each.task().request()).toList(),
+            members.stream()
+                .flatMap(member -> member.unplaced().stream())
+                .map(PendingTask::request)
+                .toList())
+        .orElse(null);
   }
 
   /** The replicas, the demo's client, and the schedulers that use it. */

@@ -29,7 +29,7 @@ final class Story {
         "Its engine places the tasks, on counters instead of pools.");
   }
 
-  /** The result in four sentences, or the faults that were found. */
+  /** The result in four lines, or the faults that were found. */
   static String ending(DemoReport report) {
     if (!report.verified()) {
       String indent = System.lineSeparator() + "  ";
@@ -46,13 +46,16 @@ final class Story {
         otherTimes(report),
         "The store refused %s, and no node was ever overbooked."
             .formatted(count(report.conflicts(), "placement")),
-        report.unplaced() == 0
-            ? "Every task was placed."
-            : "The cluster is full, so %s."
-                .formatted(
-                    report.unplaced() == 1
-                        ? "1 task waits"
-                        : String.format(Locale.ROOT, "%,d tasks wait", report.unplaced())));
+        report.unplaced() == 0 ? "Every task was placed." : waiting(report));
+  }
+
+  private static String waiting(DemoReport report) {
+    String tasks = count(report.unplaced(), "task") + (report.unplaced() == 1 ? " waits" : " wait");
+    Shortage shortage = report.shortage();
+    return shortage == null
+        ? tasks + " for a node."
+        : "%s for a node. The scarcest resource is %s, with %d%% in use."
+            .formatted(tasks, shortage.resource(), shortage.percent());
   }
 
   private static String otherTimes(DemoReport report) {

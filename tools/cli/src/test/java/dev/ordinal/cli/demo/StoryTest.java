@@ -2,6 +2,8 @@ package dev.ordinal.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.demo.model.NodeShape;
+import dev.ordinal.demo.model.ResourceRequest;
 import dev.ordinal.demo.run.SchedulerReport;
 import java.util.Iterator;
 import java.util.List;
@@ -16,14 +18,25 @@ class StoryTest {
   private static final int COLUMNS = 80;
 
   @Test
-  void whatCameOfItIsFourSentences() {
+  void whatCameOfItIsFourLines() {
     String ending = Story.ending(report(7_845, 307, 1_583));
     assertThat(ending.lines())
         .containsExactly(
             "2 schedulers placed 7,845 tasks in 2.5 s, without a single lock.",
             "Setting up the store took another 3.1 s, and the election 0.4 s.",
             "The store refused 1,583 placements, and no node was ever overbooked.",
-            "The cluster is full, so 307 tasks wait.");
+            "307 tasks wait for a node. The scarcest resource is GPU, with 96% in use.");
+  }
+
+  @Test
+  void theShortageIsOfSomethingThatWaitingTasksAskFor() {
+    List<NodeShape> nodes = List.of(new NodeShape(100, 100, 0, ""));
+    List<ResourceRequest> placed = List.of(new ResourceRequest(60, 90, 0, 0, List.of()));
+
+    assertThat(Shortage.of(nodes, placed, placed)).contains(new Shortage("memory", 90));
+    assertThat(Shortage.of(nodes, placed, List.of(new ResourceRequest(50, 0, 0, 0, List.of()))))
+        .contains(new Shortage("CPU", 60));
+    assertThat(Shortage.of(nodes, placed, List.of())).isEmpty();
   }
 
   @Test
@@ -78,7 +91,7 @@ class StoryTest {
   @Test
   void oneOfSomethingReadsRightToo() {
     assertThat(Story.ending(report(1, 1, 1)))
-        .contains("placed 1 task in", "refused 1 placement,", "so 1 task waits");
+        .contains("placed 1 task in", "refused 1 placement,", "1 task waits for");
     assertThat(Story.ending(report(5, 0, 0))).endsWith("Every task was placed.");
   }
 
@@ -113,6 +126,7 @@ class StoryTest {
     return new DemoReport(
         placed,
         waiting,
+        new Shortage("GPU", 96),
         placed + conflicts,
         conflicts,
         Map.of(),

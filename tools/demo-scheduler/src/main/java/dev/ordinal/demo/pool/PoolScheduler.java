@@ -117,6 +117,7 @@ final class PoolScheduler implements AutoCloseable {
       transaction.group(group.require(Guard.absent(task)).build());
     }
     return transaction
+        .label("scheduler", name)
         .policy(shape.commit() == CommitMode.GANG ? Policy.all() : Policy.incremental())
         .build();
   }
