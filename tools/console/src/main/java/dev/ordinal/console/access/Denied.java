@@ -14,6 +14,8 @@ public final class Denied extends RuntimeException {
     NOT_FOUND,
     /** The moment is no longer retained. */
     GONE,
+    /** The moment lies in the future. */
+    NOT_REACHED,
     /** Trying again later may help. */
     UNAVAILABLE
   }

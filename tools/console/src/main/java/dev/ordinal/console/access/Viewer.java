@@ -52,15 +52,16 @@ public record Viewer(String identity, List<Grant> grants) {
 
   /** Whether the viewer may read this one key, if not the longer ones. */
   public boolean mayRead(Key key) {
-    return may(Right.READ, key) || ownKeys().contains(key);
+    return may(Right.READ, key) || ownKeys(Optional.of(key)).contains(key);
   }
 
-  /** The single keys that the viewer may read because a grant ends with its name, ascending. */
-  public List<Key> ownKeys() {
+  /** The keys under {@code prefix} that the viewer may read only as a grant ends with its name. */
+  public List<Key> ownKeys(Optional<Key> prefix) {
     return patterns(Right.READ)
         .flatMap(pattern -> pattern.keyFor(identity).stream())
         .filter(key -> key.length <= Key.BYTES_MAX)
         .map(Key::of)
+        .filter(key -> covers(prefix, Optional.of(key)) && !may(Right.READ, key))
         .distinct()
         .sorted()
         .toList();
@@ -132,7 +133,8 @@ public record Viewer(String identity, List<Grant> grants) {
   private Stream<GrantPrefix> patterns(Right right) {
     return grants.stream()
         .filter(grant -> grant.right().includes(right))
-        .map(grant -> GrantPrefix.parse(grant.prefix() == null ? new byte[0] : grant.prefix().toBytes()));
+        .map(grant ->
+            GrantPrefix.parse(grant.prefix() == null ? new byte[0] : grant.prefix().toBytes()));
   }
 
   private static boolean covers(Optional<Key> shorter, Optional<Key> longer) {

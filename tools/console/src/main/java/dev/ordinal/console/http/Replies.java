@@ -73,7 +73,7 @@ final class Replies {
     Problem problem = problem(failure);
     HttpResponseStatus status =
         switch (problem.reason()) {
-          case INVALID -> HttpResponseStatus.BAD_REQUEST;
+          case INVALID, NOT_REACHED -> HttpResponseStatus.BAD_REQUEST;
           case NOT_LOGGED_IN -> HttpResponseStatus.UNAUTHORIZED;
           case FORBIDDEN -> HttpResponseStatus.FORBIDDEN;
           case NOT_FOUND -> HttpResponseStatus.NOT_FOUND;

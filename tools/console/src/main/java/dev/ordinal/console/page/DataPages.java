@@ -18,6 +18,7 @@ import dev.ordinal.console.view.KeyListing;
 import dev.ordinal.console.view.KeyNames;
 import dev.ordinal.console.view.ShownContent;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,10 +43,15 @@ public record DataPages(Sources sources) {
    * A key with its versions, the newest first.
    *
    * @param content null if the key does not exist
+   * @param ends whether it has a lease or a time to live
    * @param more whether it has older versions, which may no longer be retained
    */
   record KeyPage(
-      String key, @Nullable ShownContent content, List<Version> versions, boolean more) {}
+      String key,
+      @Nullable ShownContent content,
+      boolean ends,
+      List<Version> versions,
+      boolean more) {}
 
   /**
    * One write of a key.
@@ -63,7 +69,9 @@ public record DataPages(Sources sources) {
             prefix,
             request.key("first"),
             index.filter(_ -> request.at().isPresent()))
-        : KeyListing.ofFolders(request.viewer().partsOf(Right.READ, prefix));
+        : KeyListing.ofParts(
+            request.viewer().partsOf(Right.READ, prefix),
+            sources.snapshot(request.at()).getAll(request.viewer().ownKeys(prefix)).values());
   }
 
   Comparison difference(PageRequest request) {
@@ -126,6 +134,7 @@ public record DataPages(Sources sources) {
     request.viewer().requireReadable(key);
     Row row = sources.snapshot(request.at()).get(key).orElse(null);
     ShownContent content = row == null ? null : ShownContent.of(row, ShownContent.WHOLE);
+    boolean ends = row != null && Lifetime.isLimited(row);
     List<Version> versions = new ArrayList<>();
     while (row != null && versions.size() < VERSIONS_MAX) {
       long order = row.modifiedAt().value();
@@ -140,7 +149,15 @@ public record DataPages(Sources sources) {
         break;
       }
     }
-    return new KeyPage(KeyNames.of(key), content, versions, row != null);
+    return new KeyPage(KeyNames.of(key), content, ends, versions, row != null);
+  }
+
+  /** When a key ends; empty if it does not. Time passes without a commit, so a page asks apart. */
+  Collection<Lifetime> lifetime(PageRequest request) {
+    Key key = request.requiredKey("key");
+    request.viewer().requireReadable(key);
+    Snapshot snapshot = sources.snapshot(request.at());
+    return Lifetime.of(sources, snapshot, snapshot.get(key).stream().toList()).values();
   }
 
   private static void requireOutOfRange(OrdinalException e) {

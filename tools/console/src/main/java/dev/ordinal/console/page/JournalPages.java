@@ -107,8 +107,7 @@ record JournalPages(Sources sources) {
   /** What a key held before needs the right to read it: a subscription may never have shown it. */
   private Comparison changes(JournalRecord record, Viewer viewer) {
     List<Change> shown = record.changes().stream().limit(Comparison.ENTRIES_MAX).toList();
-    List<Key> readable =
-        shown.stream().map(Change::key).filter(viewer::mayRead).toList();
+    List<Key> readable = shown.stream().map(Change::key).filter(viewer::mayRead).toList();
     Snapshot before = sources.snapshot(OptionalLong.of(record.order().value() - 1));
     Map<Key, Row> old = before.getAll(readable);
     return new Comparison(

@@ -1,6 +1,7 @@
 package dev.ordinal.console.page;
 
 import com.google.common.collect.Sets;
+import dev.ordinal.client.OrdinalException;
 import dev.ordinal.console.access.Denied;
 import dev.ordinal.console.source.LivePools;
 import dev.ordinal.console.source.Sources;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -24,9 +26,11 @@ public final class PageTable {
   private final Map<String, Function<PageRequest, Object>> views = new HashMap<>();
   private final Map<String, Function<Supplier<PageRequest>, Feed>> feeds = new HashMap<>();
   private final Map<String, Consumer<PageRequest>> actions = new HashMap<>();
+  private final Sources sources;
 
   /** Has the requests of the store's pages. */
   public PageTable(Sources sources) {
+    this.sources = sources;
     StorePages store = new StorePages(sources);
     views.put("pulse", request -> store.pulse(request.viewer(), sources.contents().history()));
     views.put("overview", _ -> store.overview(List.of()));
@@ -35,10 +39,13 @@ public final class PageTable {
     views.put("data", request -> data.listing(request, Optional.empty()));
     views.put("data-difference", data::difference);
     views.put("key", data::key);
-    PoolPages pools = new PoolPages(sources, new LivePools(sources));
+    views.put("lifetime", data::lifetime);
+    Holders holders = new Holders(sources);
+    PoolPages pools = new PoolPages(sources, new LivePools(sources), holders);
     views.put("pools", pools::pools);
     views.put("pool-map", pools::map);
-    views.put("holders", pools::holders);
+    views.put("holders", holders::page);
+    views.put("waiting", new WaitingPage(sources)::calls);
     views.put("leases", new LeasePage(sources.client())::leases);
     JournalPages journal = new JournalPages(sources);
     views.put("journal", journal::search);
@@ -81,7 +88,25 @@ public final class PageTable {
 
   /** The view that a page asks for, or {@link Denied}. */
   public Object answer(String name, PageRequest request) {
-    return find(views, "request", name).apply(request);
+    try {
+      return find(views, "request", name).apply(request);
+    } catch (OrdinalException e) {
+      if (e.kind() == OrdinalException.Kind.OUT_OF_RANGE) {
+        requireReached(request);
+      }
+      throw e;
+    }
+  }
+
+  /** The store has one error for a moment that is gone, and for one that is still to come. */
+  private void requireReached(PageRequest request) {
+    long asked = Math.max(request.at().orElse(0), request.number("since").orElse(0));
+    long latest = sources.snapshot(OptionalLong.empty()).order().value();
+    if (asked > latest) {
+      throw new Denied(
+          Denied.Reason.NOT_REACHED,
+          "The store has reached order ID %d, but not %d.".formatted(latest, asked));
+    }
   }
 
   /** Empty if no feed has this name. */

@@ -49,7 +49,24 @@ public record StorePages(Sources sources) {
       List<ReplicaLine.Shown> replicas,
       List<StoreSample.Rates> rates,
       @Nullable StoreSpace space,
-      @Nullable Long backupAgeMillis) {}
+      @Nullable Backup backup) {}
+
+  /**
+   * The last backup that any replica has reported. An overview has none before the first answer.
+   *
+   * @param ageMillis null if there was no backup
+   * @param current whether a replica still answers
+   */
+  public record Backup(@Nullable Long ageMillis, boolean current) {
+    static Backup of(ReplicaStatus reported, StoreSample sample) {
+      return new Backup(
+          reported
+              .lastBackup()
+              .map(backup -> sample.millis() - backup.time().toEpochMilli())
+              .orElse(null),
+          sample.isAnswered());
+    }
+  }
 
   /** The pulse for pages that show {@code history}. */
   public Pulse pulse(Viewer viewer, HistoryId history) {
@@ -75,11 +92,7 @@ public record StorePages(Sources sources) {
         sample.replicas().stream().map(ReplicaLine::shown).toList(),
         sources.monitor().rates(),
         sample.health().map(ReplicaStatus::space).orElse(null),
-        sample
-            .health()
-            .flatMap(ReplicaStatus::lastBackup)
-            .map(backup -> sample.millis() - backup.time().toEpochMilli())
-            .orElse(null));
+        sources.monitor().lastHealth().map(health -> Backup.of(health, sample)).orElse(null));
   }
 
   /** The moment at the order ID {@code at}, or else at {@code time}. */

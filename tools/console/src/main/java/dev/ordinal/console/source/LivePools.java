@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A watch for each selection of pools that a map shows. It ends soon after its last map. */
+/** A watch for each selection of pools that a page shows. It ends soon after its last page. */
 public final class LivePools {
   private static final Duration DELAY = Duration.ofMillis(250);
   private static final Duration WAIT = Duration.ofSeconds(10);

@@ -28,6 +28,9 @@ public final class Sources implements AutoCloseable {
   /** Each tick calls every replica, and makes every page draw again. */
   public static final Duration TICK = Duration.ofSeconds(2);
 
+  /** How often the console asks for the latest order ID, which makes live pages read again. */
+  private static final Duration SURVEY = Duration.ofMillis(500);
+
   private static final int TICKS_UNWATCHED = 15;
 
   /** A viewer counts as present this long after a request. */
@@ -64,7 +67,8 @@ public final class Sources implements AutoCloseable {
     this.monitor = new StoreMonitor(client, store);
     this.authors = new Authors(client);
     repeat(this::sample, _ -> TICK);
-    addSurvey(this::survey);
+    surveys.add(this::survey);
+    repeat(this::survey, _ -> SURVEY);
   }
 
   private static OrdinalClient connect(List<String> store) {
@@ -95,6 +99,11 @@ public final class Sources implements AutoCloseable {
 
   public StoreMonitor monitor() {
     return monitor;
+  }
+
+  /** Whether the last sample found one. Without it, a call to the leader would only time out. */
+  public boolean hasLeader() {
+    return monitor.last().leader().isPresent();
   }
 
   public Authors authors() {

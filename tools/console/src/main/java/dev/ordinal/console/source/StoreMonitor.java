@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -28,6 +29,8 @@ public final class StoreMonitor {
   private final CompletableFuture<Boolean> sampled = new CompletableFuture<>();
   private volatile StoreSample last = new StoreSample(0, List.of());
 
+  private volatile Optional<ReplicaStatus> lastHealth = Optional.empty();
+
   /** The node of each address: the given ones at first, and then the members. */
   private Map<String, Integer> members = new LinkedHashMap<>();
 
@@ -40,6 +43,11 @@ public final class StoreMonitor {
   public StoreSample last() {
     boolean _ = sampled.join();
     return last;
+  }
+
+  /** The health in the latest sample that any replica has answered. */
+  public Optional<ReplicaStatus> lastHealth() {
+    return lastHealth;
   }
 
   /** The oldest first. */
@@ -62,6 +70,9 @@ public final class StoreMonitor {
     }
     if (sampled.isDone()) {
       remember(now.since(last));
+    }
+    if (now.isAnswered()) {
+      lastHealth = now.health();
     }
     last = now;
     sampled.complete(true);

@@ -2,7 +2,6 @@ package dev.ordinal.console.view;
 
 import dev.ordinal.client.JournalRecord;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -16,20 +15,11 @@ import org.jspecify.annotations.Nullable;
 public record Authorship(
     @Nullable Long time, @Nullable String caller, String session, Map<String, String> labels) {
   public static Authorship of(JournalRecord record) {
-    Map<String, String> labels = new LinkedHashMap<>();
-    record
-        .labels()
-        .forEach((name, value) ->
-            labels.put(
-                name,
-                Redaction.isSecretName(name) || Redaction.hasSecret(value)
-                    ? Redaction.HIDDEN
-                    : value));
     return new Authorship(
         record.time().map(Instant::toEpochMilli).orElse(null),
         record.caller().orElse(null),
         Long.toUnsignedString(record.author().session()),
-        labels);
+        Redaction.labels(record.labels()));
   }
 
   /** As a viewer may see it. The store tells callers only to administrators. */

@@ -4,22 +4,14 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Iterators;
 import com.google.common.collect.PeekingIterator;
 import dev.ordinal.client.Change;
-import dev.ordinal.client.Content;
-import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.Row;
-import dev.ordinal.client.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.MissingNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The difference between two moments.
@@ -30,8 +22,6 @@ import tools.jackson.databind.node.ObjectNode;
 public record Comparison(int total, List<Entry> entries) {
   /** The most entries that a page shows. */
   public static final int ENTRIES_MAX = 200;
-
-  private static final Fact<Row> ALLOCATIONS = new Fact<>("(allocations)", Comparison::allocations);
 
   /** What happened to a thing. */
   public enum Kind {
@@ -45,16 +35,7 @@ public record Comparison(int total, List<Entry> entries) {
    *
    * @param more whether other fields differ too
    */
-  public record Entry(String id, String name, Kind kind, List<Field> fields, boolean more) {
-    private static Entry of(String id, JsonNode before, JsonNode after, List<Field> first) {
-      List<Field> fields = new ArrayList<>(first);
-      fields.addAll(FieldChanges.between(before, after));
-      int shown = Math.min(fields.size(), FieldChanges.FIELDS_MAX);
-      Kind kind =
-          after.isMissingNode() ? Kind.REMOVED : before.isMissingNode() ? Kind.ADDED : Kind.CHANGED;
-      return new Entry(id, id, kind, fields.subList(0, shown), fields.size() > shown);
-    }
-  }
+  public record Entry(String id, String name, Kind kind, List<Field> fields, boolean more) {}
 
   /** One fact that differs; null: it is absent at that moment. */
   public record Field(String name, @Nullable String before, @Nullable String after) {}
@@ -65,11 +46,11 @@ public record Comparison(int total, List<Entry> entries) {
       return thing == null ? null : value.apply(thing);
     }
 
-    private boolean differs(@Nullable T before, @Nullable T after) {
+    boolean differs(@Nullable T before, @Nullable T after) {
       return !Objects.equals(of(before), of(after));
     }
 
-    private Field change(@Nullable T before, @Nullable T after) {
+    Field change(@Nullable T before, @Nullable T after) {
       return new Field(name, Objects.toString(of(before), null), Objects.toString(of(after), null));
     }
   }
@@ -113,26 +94,16 @@ public record Comparison(int total, List<Entry> entries) {
 
   /** Compares the contents of a key; null: it does not exist. */
   public static Entry ofKey(Key key, @Nullable Row before, @Nullable Row after) {
-    List<Field> held =
-        ALLOCATIONS.differs(before, after) ? List.of(ALLOCATIONS.change(before, after)) : List.of();
-    return Entry.of(KeyNames.of(key), tree(before), tree(after), held);
+    List<Field> fields = RowChanges.between(before, after);
+    int shown = Math.min(fields.size(), FieldChanges.FIELDS_MAX);
+    Kind kind = after == null ? Kind.REMOVED : before == null ? Kind.ADDED : Kind.CHANGED;
+    String name = KeyNames.of(key);
+    return new Entry(name, name, kind, fields.subList(0, shown), fields.size() > shown);
   }
 
-  /** Whether two contents of a key differ, if only in their allocations. */
+  /** Whether two versions of a key differ, if only in their allocations or in how they end. */
   public static boolean differ(@Nullable Row before, @Nullable Row after) {
-    return !Objects.equals(content(before), content(after)) || ALLOCATIONS.differs(before, after);
-  }
-
-  private static @Nullable Content content(@Nullable Row row) {
-    return row == null ? null : row.content();
-  }
-
-  private static @Nullable String allocations(Row row) {
-    return !row.allocations().isEmpty()
-        ? row.allocations().stream()
-            .map(each -> KeyNames.of(each.pool()) + ": " + each.amounts())
-            .collect(Collectors.joining(", "))
-        : null;
+    return RowChanges.exist(before, after);
   }
 
   /** A change for a viewer who may not read what the key held before. */
@@ -142,21 +113,5 @@ public record Comparison(int total, List<Entry> entries) {
     return isRewrite
         ? new Entry(entry.id(), entry.name(), Kind.CHANGED, entry.fields(), entry.more())
         : entry;
-  }
-
-  private static JsonNode tree(@Nullable Row row) {
-    if (row == null) {
-      return MissingNode.getInstance();
-    }
-    ObjectNode facts = JsonMapper.shared().createObjectNode();
-    return switch (row.content()) {
-      case Counter counter ->
-          facts
-              .put("value", counter.value())
-              .put("bounds", counter.low() + " to " + counter.high());
-      case Value value ->
-          ShownContent.document(row.key(), value)
-              .orElseGet(() -> facts.put("value", ShownContent.of(row, ShownContent.WHOLE).text()));
-    };
   }
 }

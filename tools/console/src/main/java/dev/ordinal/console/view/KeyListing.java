@@ -7,6 +7,7 @@ import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -36,9 +37,12 @@ public record KeyListing(List<Entry> entries, @Nullable String next) {
         ReadView snapshot, KeyRange range, Function<KeyRange, Optional<Key>> stored);
   }
 
-  /** A listing of only these folders. */
-  public static KeyListing ofFolders(List<Key> prefixes) {
-    return new KeyListing(prefixes.stream().map(KeyListing::folder).toList(), null);
+  /** A listing of only these folders and rows. */
+  public static KeyListing ofParts(List<Key> prefixes, Collection<Row> rows) {
+    SortedMap<Key, Entry> entries = new TreeMap<>();
+    prefixes.forEach(prefix -> entries.put(prefix, folder(prefix)));
+    rows.forEach(row -> entries.put(row.key(), entry(row)));
+    return new KeyListing(List.copyOf(entries.values()), null);
   }
 
   /**

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * @param size the most items that a page has
  */
 public record Paged<T>(int total, int offset, int size, List<T> items) {
-  private static final int SIZE = 25;
+  public static final int SIZE = 25;
   private static final int STREAMED_MAX = 10_000;
 
   /** The page that begins at {@code offset}; the last one if the list has become too short. */

@@ -2,7 +2,9 @@ package dev.ordinal.console.view;
 
 import dev.ordinal.client.Key;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -15,6 +17,7 @@ import tools.jackson.databind.node.StringNode;
  */
 final class Redaction {
   static final String HIDDEN = "(hidden)";
+  static final String HIDDEN_CHANGE = "(hidden, and different)";
 
   /** Webhooks have a signing secret, and often a token in their URL. */
   private static final List<String> SECRET_PREFIXES =
@@ -23,8 +26,11 @@ final class Redaction {
   /** The names under it are those of services and definitions, and say nothing about a value. */
   private static final String CLUSTERS = "ecs/";
 
+  /** A tokenizer is no secret, and neither is a number of tokens. */
   private static final String WORDS =
-      "secret|passw(or)?d|credential|token|(private|api|access)[-_. ]?key";
+      "secret|passw(or)?d|credential|token(?!i[sz]|s[\"' ]{0,2}[=:] ?\\d{1,9}\\b)"
+          + "|(private|api|access)[-_. ]?key";
+
   private static final Pattern SECRET_NAME = Pattern.compile(WORDS, Pattern.CASE_INSENSITIVE);
 
   /** An assignment to a secret's name, a private key in PEM, or a URL with a password. */
@@ -37,7 +43,14 @@ final class Redaction {
   private static final List<String> FREE_TEXT =
       List.of("environment", "command", "entryPoint", "dockerLabels", "driverOpts", "options");
 
-  private Redaction() {}
+  /** In the keys of users, the other names say too little. */
+  private static final List<String> VARIABLES = List.of("environment");
+
+  private final List<String> freeText;
+
+  private Redaction(List<String> freeText) {
+    this.freeText = freeText;
+  }
 
   /** Whether nothing of this key's value may be shown. */
   static boolean hidesAll(Key key) {
@@ -46,23 +59,37 @@ final class Redaction {
         || (!name.startsWith(CLUSTERS) && isSecretName(name));
   }
 
-  static boolean isSecretName(String name) {
+  /** Text has no fields that could be hidden one by one, so one secret hides all of it. */
+  static boolean hidesText(Key key, byte[] value) {
+    return hidesAll(key) || hasSecret(new String(value, StandardCharsets.ISO_8859_1));
+  }
+
+  /** The labels of a transaction or a pool, without secrets. */
+  static Map<String, String> labels(Map<String, String> stored) {
+    Map<String, String> shown = new LinkedHashMap<>();
+    stored.forEach(
+        (name, value) -> shown.put(name, isSecretName(name) || hasSecret(value) ? HIDDEN : value));
+    return shown;
+  }
+
+  private static boolean isSecretName(String name) {
     return SECRET_NAME.matcher(name).find();
   }
 
-  static boolean hasSecret(String text) {
+  private static boolean hasSecret(String text) {
     return SECRET_TEXT.matcher(text).find();
   }
 
-  /** Replaces the secrets in a document, at any depth. */
-  static void hideIn(JsonNode document) {
-    hide(document, false);
+  /** A copy of the document of {@code key}, whose secrets are replaced at any depth. */
+  static JsonNode withoutSecrets(Key key, JsonNode document) {
+    return new Redaction(key.startsWith(Key.of(CLUSTERS)) ? FREE_TEXT : VARIABLES)
+        .hide(document.deepCopy(), false);
   }
 
   /**
    * Returns the node, or what replaces it. {@code all} hides every value but the names of pairs.
    */
-  private static JsonNode hide(JsonNode node, boolean all) {
+  private JsonNode hide(JsonNode node, boolean all) {
     if (node instanceof ObjectNode object) {
       hideFields(object, all);
     } else if (node instanceof ArrayNode array) {
@@ -75,12 +102,14 @@ final class Redaction {
     return node;
   }
 
-  private static void hideFields(ObjectNode object, boolean all) {
+  private void hideFields(ObjectNode object, boolean all) {
     boolean isPair = object.path("name").isString() && object.has("value");
     boolean isSecretPair = isPair && isSecretName(object.get("name").asString());
     for (String field : List.copyOf(object.propertyNames())) {
-      boolean isHidden = all || isSecretPair || FREE_TEXT.contains(field) || isSecretName(field);
-      object.set(field, hide(object.get(field), isHidden && !(isPair && field.equals("name"))));
+      JsonNode value = object.get(field);
+      boolean isSecret = isSecretName(value.isNumber() ? field + "=" + value : field);
+      boolean isHidden = all || isSecretPair || isSecret || freeText.contains(field);
+      object.set(field, hide(value, isHidden && !(isPair && field.equals("name"))));
     }
   }
 }

@@ -15,12 +15,14 @@ import { LoginPage } from './pages/login.js';
 import { OverviewPage } from './pages/overview.js';
 import { PoolMapPage } from './pages/pool-map.js';
 import { PoolsPage } from './pages/pools.js';
+import { WaitingPage } from './pages/waiting.js';
 
 /** The entries of the navigation. Each has one or more pages. */
 const allSections = () => [
   { name: 'Overview', pages: { '/': OverviewPage } },
   ...extras.sections,
   { name: 'Pool map', pages: { '/pool-map': PoolMapPage } },
+  { name: 'Waiting', pages: { '/waiting': WaitingPage } },
   { name: 'Data', pages: { '/data': DataPage, '/key': KeyPage, '/pools': PoolsPage, '/leases': LeasesPage } },
   { name: 'Journal', pages: { '/journal': JournalPage, '/transaction': TransactionPage } },
 ];
@@ -45,8 +47,9 @@ function App() {
   useTheme();
   if (session.state === 'starting') return null;
   if (!session.pulse) return h(LoginPage, { session });
-  const section = allSections().find((each) => Object.hasOwn(each.pages, route.path));
-  const sections = allSections().filter((each) => applies(each, session.pulse));
+  const all = allSections();
+  const section = all.find((each) => Object.hasOwn(each.pages, route.path));
+  const sections = all.filter((each) => applies(each, session.pulse));
   return h(Frame, { session, sections, section, route }, content(section, route, session.pulse));
 }
 

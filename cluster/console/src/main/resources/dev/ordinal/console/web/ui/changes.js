@@ -24,7 +24,7 @@ const columns = (oldest) => [
 ];
 
 export function Changes({ cluster, at, oldest }) {
-  const view = useView('changes', { cluster, at }, 'commit', { isCostly: true });
+  const view = useView('changes', { cluster, at }, 'commit');
   return div({ class: 'callers' }, loaded(view, (records) => (records.length > 0
     ? table('Changes', columns(oldest), records)
     : h(Empty, { title: 'Nobody has changed anything' }, 'Changes, shells and refusals are kept for 90 days.'))));

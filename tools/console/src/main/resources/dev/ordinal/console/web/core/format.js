@@ -11,6 +11,9 @@ export const number = (value) => (value == null ? NONE : (value < 100 ? fine : w
 /** A counter's value, which comes as text because it may exceed the precision of a number. */
 export const exact = (text) => whole.format(BigInt(text));
 
+/** The order ID in a parameter; null if it has none. The server says what is wrong with other text. */
+export const orderIn = (text) => (/^\d{1,15}$/.test(text) ? Number(text) : null);
+
 export const counted = (count, one, many = `${one}s`) => `${number(count)} ${count === 1 ? one : many}`;
 
 export const share = ({ used, total }) => (total > 0 ? used / total : 0);

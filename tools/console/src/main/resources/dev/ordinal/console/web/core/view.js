@@ -4,10 +4,17 @@ import { address, request } from './api.js';
 import { useSession } from './session.js';
 
 /** A view rests this many times as long as it took to read and draw, so a large one is read less often. */
-const REST_FACTOR = 100;
+const REST_FACTOR = 10;
 
-/** A view that costs the store much rests without this limit. */
+const REST_MILLIS_USUAL = 1000;
+
+/** A view that takes longer than the usual rest also rests as long as it takes, up to this limit. */
 const REST_MILLIS_MAX = 5000;
+
+/** A live view says so if it lags more than this. */
+const LAG_MILLIS_MAX = 3000;
+
+const restAfter = (took) => Math.min(REST_MILLIS_MAX, Math.max(took, Math.min(REST_MILLIS_USUAL, REST_FACTOR * took)));
 
 /** A frame that comes later than this was held back, as in a hidden tab. */
 const DRAWING_MILLIS_MAX = 100;
@@ -24,7 +31,6 @@ class Reader {
   #isReading = false;
   #closerOfPast;
   #isStale = false;
-  #isCostly = false;
   #timer;
   #endedAt = 0;
   #took = 0;
@@ -46,14 +52,12 @@ class Reader {
   }
 
   /** Reads again after the rest. */
-  refresh(isCostly = this.#isCostly) {
-    this.#isCostly = isCostly;
+  refresh() {
     if (this.#isReading) {
       this.#isStale = true;
       return;
     }
-    const rest = Math.min(isCostly ? Infinity : REST_MILLIS_MAX, REST_FACTOR * this.#took);
-    this.#timer ??= setTimeout(() => this.read(this.#wanted), this.#endedAt + rest - performance.now());
+    this.#timer ??= setTimeout(() => this.read(this.#wanted), this.#endedAt + restAfter(this.#took) - performance.now());
   }
 
   async #fetch(url) {
@@ -66,8 +70,11 @@ class Reader {
     try {
       const text = await request(url, { signal });
       if (text !== this.#text) [this.#text, this.#data] = [text, JSON.parse(text)];
+      const took = performance.now() - start;
+      // A first reading may have loaded what later ones find ready.
+      const lag = this.#dataUrl === url ? took + restAfter(took) : 0;
       this.#dataUrl = url;
-      this.#show({ url, data: this.#data });
+      this.#show({ url, data: this.#data, lagMillis: lag > LAG_MILLIS_MAX ? lag : undefined });
     } catch (problem) {
       const isPassing = problem.reason === 'OFFLINE' || problem.reason === 'UNAVAILABLE';
       const data = isPassing && this.#dataUrl === url ? this.#data : undefined;
@@ -87,17 +94,16 @@ class Reader {
 }
 
 /**
- * Returns `{ data, problem, isLoading }`. The last data stays while the next is read.
+ * Returns `{ data, problem, isLoading, lagMillis }`. The last data stays while the next is read.
  * `refresh` says when to read again: when the server's 'mirror' has changed, after any
- * 'commit', on each 'beat', or 'never'. A past moment is read once. `isCostly` is for a view that
- * makes the store read much.
+ * 'commit', on each 'beat', or 'never'. A past moment is read once.
  */
-export function useView(name, params = {}, refresh = 'mirror', { isCostly = false } = {}) {
+export function useView(name, params = {}, refresh = 'mirror') {
   const { pulse, beat } = useSession();
   const [shown, show] = useState({});
   const reader = useMemo(() => new Reader(show), []);
   const url = address(name, params);
-  const commit = `${pulse?.order} ${pulse?.version}`;
+  const commit = `${pulse?.order} ${pulse?.latest?.order} ${pulse?.version}`;
   const triggers = { mirror: pulse?.version, commit, beat, never: 0 };
   const trigger = shown.isPassing ? beat : triggers[params.at ? 'never' : refresh];
   const first = useMemo(() => ({ trigger }), [url]);
@@ -106,8 +112,8 @@ export function useView(name, params = {}, refresh = 'mirror', { isCostly = fals
     return () => reader.read(null);
   }, [url]);
   useEffect(() => {
-    if (trigger !== first.trigger) reader.refresh(isCostly);
+    if (trigger !== first.trigger) reader.refresh();
     first.trigger = trigger;
   }, [trigger]);
-  return { data: shown.data, problem: shown.problem, isLoading: shown.url !== url };
+  return { data: shown.data, problem: shown.problem, isLoading: shown.url !== url, lagMillis: shown.lagMillis };
 }

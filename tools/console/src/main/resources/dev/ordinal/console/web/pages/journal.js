@@ -1,6 +1,6 @@
 // Committed transactions: the list, and what one of them changed.
 import { extras } from '../core/extras.js';
-import { counted, number, shortIds, time } from '../core/format.js';
+import { counted, number, orderIn, shortIds, time } from '../core/format.js';
 import { h, tags } from '../core/html.js';
 import { change, link } from '../core/route.js';
 import { useView } from '../core/view.js';
@@ -38,7 +38,7 @@ function results({ lines, searched, older }, isSearch) {
 
 export function JournalPage({ params, pulse }) {
   const { key, label, through } = params;
-  const view = useView('journal', { key, label, through }, through ? 'never' : 'commit', { isCostly: true });
+  const view = useView('journal', { key, label, through }, through ? 'never' : 'commit');
   const pause = () => change({ through: String(view.data?.lines[0]?.order ?? pulse.order) });
   const tools = [
     button({ class: 'live', 'aria-pressed': String(!through), onClick: through ? () => change({ through: null }) : pause }, 'Live'),
@@ -52,15 +52,14 @@ export function JournalPage({ params, pulse }) {
 }
 
 export function TransactionPage({ params, pulse }) {
-  const order = Number(params.order);
+  const order = orderIn(params.order);
   const view = useView('transaction', { order: params.order }, 'never');
   const linkOf = ({ id, kind }) =>
     a({ class: 'mono', href: link('/key', { name: id, at: kind === 'REMOVED' ? order - 1 : order }) }, id);
   const then = { at: order, since: order - 1 };
   return [
-    h(Heading, { title: `Transaction ${number(order)}`, parent: ['Journal', link('/journal')] },
-      extras.momentLinks(pulse, then),
-      a({ class: 'button', href: link('/data', then) }, 'Data then')),
+    h(Heading, { title: order == null ? 'Transaction' : `Transaction ${number(order)}`, parent: ['Journal', link('/journal')] },
+      view.data && [extras.momentLinks(pulse, then), a({ class: 'button', href: link('/data', then) }, 'Data then')]),
     loaded(view, ({ by, changes }) => [
       card({}, facts([['Committed', time(by.time)], ['By', author(by)], ['Labels', Object.keys(by.labels).length > 0 && labels(by)]])),
       card({ title: `${counted(changes.total, 'key')} changed`, flush: true }, h(ChangeList, { changes, linkOf })),

@@ -1,28 +1,39 @@
 // One key: what it holds, who claims it, and its history.
 import { bytes, time } from '../core/format.js';
-import { h, tags } from '../core/html.js';
+import { h, prose, tags } from '../core/html.js';
 import { link, linkHere } from '../core/route.js';
 import { useView } from '../core/view.js';
 import { folderOf } from './data.js';
 import { Claims } from './leases.js';
-import { Holders } from './pools.js';
-import { allocation, author, counter, dimensions, labels, orderLink, poolState } from '../ui/content.js';
+import { PoolCards } from './pools.js';
+import { author, counter, labels, orderLink } from '../ui/content.js';
 import { fieldChanges } from '../ui/difference.js';
 import { Heading, badge, card } from '../ui/parts.js';
+import { allocation, ending } from '../ui/pool.js';
 import { Empty, loaded } from '../ui/states.js';
 import { TimeBar } from '../ui/time-bar.js';
 
-const { a, div, li, pre, span, ul } = tags;
+const { a, div, li, p, pre, span, ul } = tags;
+
+const WHOLE = '`./ordinal get` prints the whole value.';
 
 function value(content) {
   if (content.form === 'COUNTER') {
     return card({ title: 'Counter', about: 'The store refuses a transaction that would break a bound.' }, counter(content));
   }
-  if (content.form === 'POOL') return card({ title: 'Resource pool', about: poolState(content.pool) }, dimensions(content.pool));
   const about = `${bytes(content.bytes)}${content.cut ? ', of which the beginning is shown' : ''}`;
-  return card({ title: 'Value', about, flush: true }, content.form === 'HIDDEN'
-    ? h(Empty, { title: 'Hidden' }, 'This value may be a secret, so the console does not show it.')
-    : pre({ class: 'document', tabIndex: 0 }, content.text));
+  if (content.form === 'HIDDEN') {
+    return card({ title: 'Value', about, flush: true },
+      h(Empty, { title: 'Hidden' }, `Its key or its text looks like a secret, so the console does not show it. ${WHOLE}`));
+  }
+  return card({ title: 'Value', about, flush: true },
+    pre({ class: 'document', tabIndex: 0 }, content.text),
+    (content.hides || content.cut) && p({ class: 'note hint' }, content.hides && 'What may be a secret is hidden. ', prose(WHOLE)));
+}
+
+function Lifetime({ name, at }) {
+  const view = useView('lifetime', { key: name, at }, 'beat');
+  return card({ title: 'Ends', about: 'Then the store deletes this key.' }, loaded(view, ([lifetime]) => ending(lifetime)));
 }
 
 const version = ({ order, by, change }) =>
@@ -49,10 +60,11 @@ export function KeyPage({ params, pulse }) {
     h(TimeBar, { params, pulse }),
     loaded(view, (key) => (key.content
       ? div({ class: 'grid two' },
-        div({ class: 'stack' }, value(key.content),
+        div({ class: 'stack' },
+          key.content.pool ? h(PoolCards, { name, pool: key.content.pool, at, first: params.first }) : value(key.content),
           key.content.allocations.length > 0
             && card({ title: 'Allocations', about: 'Deleting this key frees them.' }, key.content.allocations.map(allocation)),
-          key.content.pool?.allocations > 0 && !at && h(Holders, { pool: name, first: params.first }),
+          key.ends && h(Lifetime, { name, at }),
           key.content.form === 'COUNTER' && !at && pulse.administrator && h(Claims, { counter: name, offset: params.offset })),
         history(key))
       : card({}, h(Empty, { title: 'This key does not exist at this moment' },

@@ -28,7 +28,7 @@ const COLUMNS = [
 
 /** The leases that hold a part of a counter. */
 export function Claims({ counter, offset }) {
-  const view = useView('leases', { counter, offset }, 'beat', { isCostly: true });
+  const view = useView('leases', { counter, offset }, 'beat');
   const columns = [LEASE, ['Amount', (lease) => exact(lease.claims[0].amount), 'number'], ENDS];
   return card({ title: 'Claims', about: 'Each is taken back when its lease ends.', flush: true }, loaded(view, (leases) => [
     leases.items.length > 0

@@ -37,17 +37,27 @@ function disk(space) {
     bar([[tone, space.usedBytes]], space.quotaBytes));
 }
 
-function figures({ replicas, space, backupAgeMillis }, pulse) {
+function lastBackup(backup) {
+  if (!backup) return figure('Last backup', 'Unknown', 'No replica has reported it');
+  const { ageMillis, current } = backup;
+  const age = ageMillis == null ? 'None' : [duration(ageMillis), small('ago')];
+  if (!current) return figure('Last backup', ageMillis == null ? 'Unknown' : age, 'No replica answers now');
+  return figure('Last backup', age, ageMillis == null ? prose('See `ordinal backup`') : 'As the store recorded it');
+}
+
+function history({ oldest, latest }) {
+  if (!oldest) return figure('History', NONE, 'No replica has reported it');
+  return figure('History', [number(latest.order - oldest.order), small('transactions')],
+    oldest.time ? `Reaches back ${duration(latest.time - oldest.time)}` : 'Since the first one');
+}
+
+function figures({ replicas, space, backup }, pulse) {
   const up = replicas.filter((replica) => replica.role !== 'DOWN').length;
-  const { oldest, latest } = pulse;
   return div({ class: 'grid four' },
     figure('Store replicas', [up, small(`of ${replicas.length} up`)], pulse.leader ? `Replica ${pulse.leader} leads` : 'No leader'),
-    figure('History', oldest ? [number(latest.order - oldest.order), small('transactions')] : NONE,
-      oldest?.time ? `Reaches back ${duration(latest.time - oldest.time)}` : 'Since the first one'),
+    history(pulse),
     disk(space),
-    backupAgeMillis == null
-      ? figure('Last backup', 'None', prose('See `ordinal backup`'))
-      : figure('Last backup', [duration(backupAgeMillis), small('ago')], 'As the store recorded it'));
+    lastBackup(backup));
 }
 
 export function OverviewPage({ pulse }) {

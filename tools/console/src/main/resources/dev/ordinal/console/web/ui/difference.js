@@ -1,6 +1,6 @@
 // What differs between two moments, or what one transaction changed.
 import { useState } from 'preact/hooks';
-import { counted, number } from '../core/format.js';
+import { counted, number, orderIn } from '../core/format.js';
 import { h, tags } from '../core/html.js';
 import { useView } from '../core/view.js';
 import { icon } from './icons.js';
@@ -11,13 +11,15 @@ import { pager } from './table.js';
 const { del, div, ins, li, p, span, ul } = tags;
 const PAGE_SIZE = 20;
 
+const hint = (text) => (text.startsWith('(hidden') ? { title: 'It may be a secret. ./ordinal get prints a whole value.' } : {});
+
 export function fieldChanges({ kind, fields, more }) {
   if (fields.length === 0) {
-    return kind === 'CHANGED' && p({ class: 'note' }, 'Written with no visible change.');
+    return kind === 'CHANGED' && p({ class: 'note' }, 'Written again, with the same content.');
   }
   return div({ class: 'fields' }, fields.map(({ name, before, after }) => [
     span({ class: 'note' }, name),
-    span(before != null && del(before), before != null && after != null && icon('arrow'), after != null && ins(after)),
+    span(before != null && del(hint(before), before), before != null && after != null && icon('arrow'), after != null && ins(hint(after), after)),
   ]), more && span({ class: 'note' }, 'and more'));
 }
 
@@ -36,12 +38,12 @@ export function ChangeList({ changes: { total, entries }, linkOf }) {
 
 /** The card that the time bar's Compare opens. `thing` names what is compared, such as "key". */
 export function Difference({ view, params, thing, linkOf }) {
-  const difference = useView(view, params, thing === 'key' ? 'commit' : 'mirror', { isCostly: thing === 'key' });
+  const difference = useView(view, params, thing === 'key' ? 'commit' : 'mirror');
   const total = difference.data?.total;
   // Beyond the listed ones, a key counts if it was written, even if it holds the same again.
   const atMost = thing === 'key' && total > difference.data?.entries.length ? 'Up to ' : '';
   const title = total ? `${atMost}${counted(total, thing)} changed` : 'Difference';
-  const about = `From order ID ${number(Number(params.since))} to ${params.at ? number(Number(params.at)) : 'now'}`;
+  const about = `From order ID ${number(orderIn(params.since))} to ${params.at ? number(orderIn(params.at)) : 'now'}`;
   const advice = params.text ? 'Clear the search, or move the two sliders further apart.' : 'Move the two sliders further apart.';
   return card({ title, about, flush: true }, loaded(difference, (data) => {
     if (data.entries.length > 0) return h(ChangeList, { key: params.prefix ?? params.text, changes: data, linkOf });

@@ -6,6 +6,7 @@ const { path, svg } = tags;
 const PATHS = {
   Overview: 'M2 10h3.5L8 4l4 12 2.5-6H18',
   'Pool map': 'M3 3h14v14H3zM3 10h14M7.7 3v14M12.3 3v14',
+  Waiting: 'M10 2.5a7.5 7.5 0 1 0 0 15 7.5 7.5 0 0 0 0-15M10 6v4l3 2',
   Data: 'M3.5 5c0-3.3 13-3.3 13 0v10c0 3.3-13 3.3-13 0zM3.5 5c0 3.3 13 3.3 13 0M3.5 10c0 3.3 13 3.3 13 0',
   Journal: 'M4 2.5h12v15H4zM7 6.5h6M7 10h6M7 13.5h3.5',
   folder: 'M2.5 4.5H8l2 2.5h7.5v9h-15z',

@@ -10,7 +10,14 @@ const { canvas, div } = tags;
 const STEPS = 5;
 
 /** The colours of the empty and of the full part of a cell, by its mark. An active one has a ramp. */
-const COLOURS = { F: ['fit', 'good'], N: ['track', 'line-strong'], D: ['warn', 'warn'], X: ['bad', 'bad'] };
+const COLOURS = {
+  F: ['fit', 'good'],
+  N: ['track', 'line-strong'],
+  O: ['page', 'page'],
+  R: ['reserved-light', 'reserved'],
+  D: ['warn', 'warn'],
+  X: ['bad', 'bad'],
+};
 const RAMP = Array.from({ length: STEPS }, (_, step) => ['track', `fill-${step}`]);
 
 /** The side of a cell with its gap, so that all cells fit on about one screen. */
@@ -42,7 +49,7 @@ function paint(element, { percents, marks }, pitch) {
 }
 
 /**
- * `cells` are the server's columns, and `describe(id, fullness)` gives a line of text. The pointer
+ * `cells` are the server's columns, and `describe(id, fullness, index)` gives a line of text. The pointer
  * or the arrow keys choose a cell; a click or Enter opens it.
  */
 export function CellMap({ name, thing, cells, describe, pitch, selected, onOpen }) {
@@ -93,5 +100,5 @@ export function CellMap({ name, thing, cells, describe, pitch, selected, onOpen 
     div({ role: 'status' }, ids[pointed] && div({
       class: 'tip',
       style: { top: top + pitch + 6, ...(left < width / 2 ? { left } : { right: width - left - pitch }) },
-    }, describe(ids[pointed], percents[pointed] / 100))));
+    }, describe(ids[pointed], percents[pointed] / 100, pointed))));
 }

@@ -11,6 +11,7 @@ const TONES = {
   busy: ['PENDING', 'DEPLOYING', 'IN_PROGRESS', 'LEADER', 'CHANGED'],
   warn: ['DRAINING', 'QUARANTINED', 'STOPPING', 'DEGRADED', 'BLOCKED', 'CANDIDATE', 'WAITING', 'LATE', 'CLOSED'],
   bad: ['FAILED', 'CRASHING', 'DISCONNECTED', 'UNHEALTHY', 'DOWN', 'REMOVED', 'OVERCOMMITTED'],
+  reserved: ['RESERVED'],
 };
 
 export const toneOf = (state) => Object.keys(TONES).find((tone) => TONES[tone].includes(state)) ?? 'plain';

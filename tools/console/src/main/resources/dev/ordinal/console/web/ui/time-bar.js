@@ -1,7 +1,7 @@
 // Chooses the moment that a page shows (`at`), and an earlier one to compare it with (`since`).
 import { useState } from 'preact/hooks';
 import { get } from '../core/api.js';
-import { number, time } from '../core/format.js';
+import { number, orderIn, time } from '../core/format.js';
 import { h, tags } from '../core/html.js';
 import { change } from '../core/route.js';
 import { useView } from '../core/view.js';
@@ -11,12 +11,10 @@ const { button, div, form, input, output, span, strong } = tags;
 /** How far back a comparison begins, as a part of the retained history. */
 const FIRST_COMPARISON = 0.25;
 
-/** The page itself reports a text that is no order ID. */
-const orderIn = (text) => (/^\d+$/.test(text) ? Number(text) : null);
-
-function Past({ order }) {
+function Past({ order, isFuture }) {
   const { data } = useView('moment', { at: order });
-  return [strong(data?.time ? time(data.time) : 'Earlier'), span(`order ID ${number(order)}`)];
+  const otherwise = isFuture ? 'Not reached' : 'Earlier';
+  return [strong(data?.time ? time(data.time) : otherwise), span(`order ID ${number(order)}`)];
 }
 
 function slider(name, order, { oldest, latest }, move) {
@@ -32,7 +30,7 @@ function slider(name, order, { oldest, latest }, move) {
       onInput: (event) => move(Number(event.target.value)),
     }),
     output({ 'aria-live': 'off' },
-      order == null ? [strong('Now'), span(`order ID ${number(value)}`)] : h(Past, { order })),
+      order == null ? [strong('Now'), span(`order ID ${number(value)}`)] : h(Past, { order, isFuture: order > latest.order })),
   ];
 }
 
