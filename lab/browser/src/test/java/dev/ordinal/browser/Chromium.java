@@ -153,6 +153,18 @@ final class Chromium implements AutoCloseable {
     });
   }
 
+  /** As {@link #see}, and checks the page's accessibility, also in the dark and on a phone. */
+  void check(String... texts) {
+    see(texts);
+    assertThat(text()).doesNotContain("undefined", "NaN", "[object");
+    assertThat(accessibilityFindings()).as(page()).isEmpty();
+    use(Device.PHONE, "dark");
+    WAIT.until(() ->
+        "dark".equals(run("return document.documentElement.dataset.theme")) && !scrollsSideways());
+    assertThat(accessibilityFindings()).as(page()).isEmpty();
+    use(Device.DESKTOP, "light");
+  }
+
   /** The visible text, with single blanks. */
   String text() {
     return String.valueOf(run("return document.body.innerText")).replaceAll("\\s+", " ");

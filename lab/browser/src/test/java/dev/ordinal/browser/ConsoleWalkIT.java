@@ -63,15 +63,8 @@ class ConsoleWalkIT {
 
   /** Checks what a person sees, as it is in the light on a desktop and in the dark on a phone. */
   private static void check(String... texts) {
-    browser.see(texts);
-    assertThat(browser.text()).doesNotContain("hunter2", "undefined", "NaN", "[object");
-    assertThat(browser.accessibilityFindings()).as(browser.page()).isEmpty();
-    browser.use(Chromium.Device.PHONE, "dark");
-    Chromium.WAIT.until(() ->
-        "dark".equals(browser.run("return document.documentElement.dataset.theme"))
-            && !browser.scrollsSideways());
-    assertThat(browser.accessibilityFindings()).as(browser.page()).isEmpty();
-    browser.use(Chromium.Device.DESKTOP, "light");
+    browser.check(texts);
+    assertThat(browser.text()).doesNotContain("hunter2");
   }
 
   @Test

@@ -71,7 +71,7 @@ class WatchedDemoIT {
   private static void visitTheOtherPages(Chromium browser) {
     assertThat(browser.run("return document.querySelector('header nav').innerText"))
         .asString()
-        .isEqualToIgnoringWhitespace("Overview Pool map Data Journal");
+        .isEqualToIgnoringWhitespace("Overview Pool map Waiting Data Journal");
     browser.click("Overview");
     browser.see("Everything works", "1 of 1 up");
     browser.click("Data");
@@ -81,6 +81,7 @@ class WatchedDemoIT {
     browser.click("Leases");
     browser.see("No leases");
     browser.click("Journal");
+    browser.see("scheduler=scheduler-");
     browser.clickFirst("tbody a");
     browser.see("Data then");
     assertThat(browser.text()).doesNotContainIgnoringCase("cluster");

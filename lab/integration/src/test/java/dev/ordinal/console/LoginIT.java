@@ -9,6 +9,9 @@ import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.PlacementRequest;
+import dev.ordinal.client.PlacementWait;
+import dev.ordinal.client.Placer;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.client.admin.AccessRule;
@@ -237,6 +240,39 @@ class LoginIT {
       assertThat(
               team.view("holders?key=node/a&first=" + first.path("next").asString()).path("items"))
           .hasSize(10);
+    }
+  }
+
+  @Test
+  void aViewerWithTheirNameInAGrantSeesOnlyTheirOwnPoolAndCalls() {
+    Amounts one = Amounts.of("cpu", 1);
+    Transaction.Builder full = Transaction.blind();
+    for (String name : List.of("n1", "n10")) {
+      Key pool = Key.of("fleet/" + name);
+      full.createPool(pool, one)
+          .allocate(Key.of("fleet/%s/busy".formatted(name)), Value.of(""), Demand.of(one, pool));
+    }
+    boss.commit(full.build()).orThrow();
+    grant("n1", "fleet/{identity}", Right.READ);
+
+    try (Visitor agent = loggedIn("n1");
+        Visitor administrator = loggedIn("boss");
+        Placer placer = boss.placer(List.of(Key.of("fleet/")))) {
+      for (String task : List.of("fleet/n10/next", "fleet/n1/next")) {
+        PlacementRequest request = PlacementRequest.of(Key.of(task), Value.of(""), one);
+        var _ = placer.place(request, PlacementWait.upTo(Duration.ofHours(1)));
+      }
+      for (String view : List.of("pools", "pool-map", "data", "key?key=fleet/n1")) {
+        await()
+            .untilAsserted(() -> assertThat(agent.view(view).toString()).contains("\"fleet/n1\""));
+        assertThat(agent.view(view).toString()).doesNotContain("n10");
+      }
+      assertThat(agent.status("key?key=fleet/n10")).isEqualTo(403);
+      await().until(() -> administrator.view("waiting?prefix=fleet/").path("total").asInt() == 2);
+      assertThat(administrator.view("waiting").toString()).contains("boss");
+      assertThat(agent.view("waiting").toString())
+          .contains("fleet/n1/next")
+          .doesNotContain("fleet/n10/next", "boss");
     }
   }
 

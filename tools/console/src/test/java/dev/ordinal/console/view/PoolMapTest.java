@@ -9,6 +9,7 @@ import dev.ordinal.client.internal.wire.PoolText;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PoolMapTest {
@@ -40,7 +41,9 @@ class PoolMapTest {
             "");
 
     assertThat(map.resources())
-        .containsExactly(new PoolMap.Resource("a100", 0, 2), new PoolMap.Resource("gpu", 15, 30));
+        .containsExactly(
+            new PoolMap.Resource("a100", 0, 0, 2, 2, 0, 0),
+            new PoolMap.Resource("gpu", 15, 0, 15, 30, 0, 0));
     assertThat(map.cells().percents()).containsExactly(50, 50);
   }
 
@@ -51,6 +54,53 @@ class PoolMapTest {
 
     assertThat(PoolMap.of(pools, "").cells())
         .isEqualTo(new Cells(List.of("a", "b"), List.of(25, 100), "DX"));
+  }
+
+  @Test
+  void aReservationIsMarkedAndCountedApart() {
+    PoolMap map = PoolMap.of(List.of(pool("a", "cpu=14/8 allocations=2 reserved:cpu:8")), "");
+
+    assertThat(map.cells()).isEqualTo(new Cells(List.of("a"), List.of(75), "R"));
+    assertThat(map.resources()).containsExactly(new PoolMap.Resource("cpu", 6, 8, 0, 8, 0, 0));
+  }
+
+  @Test
+  void aCapacityWithoutALimitDilutesNoSum() {
+    PoolMap map =
+        PoolMap.of(
+            List.of(
+                pool("node", "memory=3/4 allocations=1"),
+                pool("quota", "memory=3/%d allocations=1".formatted(Long.MAX_VALUE))),
+            "");
+
+    assertThat(map.resources()).containsExactly(new PoolMap.Resource("memory", 3, 0, 1, 4, 1, 3));
+    assertThat(map.frees()).containsExactly(1.0, -1.0);
+  }
+
+  @Test
+  void aPoolWithoutTheChosenResourceIsNotEmpty() {
+    Map.Entry<Key, Pool> full = pool("a", "cpu=4/4 allocations=1");
+    PoolMap mixed = PoolMap.of(List.of(full, pool("b", "gpu=1/2 allocations=1")), "gpu");
+    PoolMap without = PoolMap.of(List.of(full), "gpu");
+
+    assertThat(mixed.cells().marks()).isEqualTo("OA");
+    assertThat(mixed.measures()).containsExactly("", "gpu");
+    assertThat(without.filling()).isEmpty();
+    assertThat(without.cells().percents()).containsExactly(100);
+    assertThat(without.measures()).containsExactly("cpu");
+  }
+
+  @Test
+  void noResourceVanishesUnsaid() {
+    PoolMap map =
+        PoolMap.of(
+            IntStream.rangeClosed(0, PoolMap.RESOURCES_MAX)
+                .mapToObj(i -> pool("p" + i, "r%dx=1/2 allocations=1".formatted(i)))
+                .toList(),
+            "");
+
+    assertThat(map.resources()).hasSize(PoolMap.RESOURCES_MAX);
+    assertThat(map.otherResources()).isOne();
   }
 
   @Test
