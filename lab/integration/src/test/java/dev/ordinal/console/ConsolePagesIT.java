@@ -345,7 +345,7 @@ class ConsolePagesIT {
                           new Alternative(List.of(), List.of(Operation.claim(seats, -3, lease))))
                       .build()));
 
-      assertThat(visitor.view("key?key=seats").at("/content/high").asString())
+      assertThat(visitor.view("key?key=seats").at("/content/bounds/high").asString())
           .isEqualTo("9223372036854775807");
       assertThat(visitor.view("leases?counter=seats").path("items").toString())
           .contains("" + lease.id(), "\"amount\":\"-3\"");
