@@ -6,12 +6,16 @@ import dev.ordinal.placer.request.Ask;
 import dev.ordinal.placer.request.Needs;
 import dev.ordinal.placer.request.Task;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The searches for one gang. Each leaves the pools as it found them. */
 public final class Fitting {
+  private static final int EMPTIEST_MAX = 256;
+
   private final Pools pools;
   private final Gang gang;
 
@@ -64,6 +68,21 @@ public final class Fitting {
     // A reservation that yields may lie under other machines than that of its call.
     View view = gang.spansMachines() ? View.UNRESERVED : View.FREE;
     return fleet().index(IndexSpec.of(needs, view, gang.affinity()));
+  }
+
+  /**
+   * Some machines that have turned over since {@code time}. The last to do so may all be unfit for
+   * the gang, so it also looks among the emptiest that its tasks could reserve.
+   */
+  public Set<Machine> turnedOverSince(long time) {
+    Set<Machine> found = new LinkedHashSet<>(fleet().turnedOverSince(time));
+    for (Needs needs : gang.kinds()) {
+      IndexSpec spec = IndexSpec.of(needs, View.RESERVABLE, gang.affinity()).withoutNames();
+      fleet().index(spec).best(needs.thresholds(), EMPTIEST_MAX).stream()
+          .filter(machine -> machine.hasTurnedOverSince(time))
+          .forEach(found::add);
+    }
+    return found;
   }
 
   /** Why it would not fit even if all pools were open and empty; null if it might. */

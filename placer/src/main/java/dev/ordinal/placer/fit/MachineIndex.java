@@ -6,9 +6,11 @@ import dev.ordinal.placer.request.Needs;
 import dev.ordinal.placer.request.Strategy;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -138,6 +140,18 @@ public final class MachineIndex {
       }
     }
     return null;
+  }
+
+  /** Up to {@code count} of the best machines that reach {@code thresholds}. */
+  Set<Machine> best(long[] thresholds, int count) {
+    Set<Machine> found = new LinkedHashSet<>();
+    Machine _ =
+        first(
+            thresholds,
+            null,
+            Collections.emptySet(),
+            each -> found.add(each) && found.size() >= count);
+    return found;
   }
 
   /** Returns a test of whether thresholds might now be reached on one of {@code machines}. */

@@ -44,6 +44,7 @@ public final class Pools {
   private final Map<List<Key>, Fleet> fleets = new LinkedHashMap<>();
   private final List<Stock> unsettled = new ArrayList<>();
   private long order;
+  private long settledAt;
   private long now;
   private long countedBytes;
 
@@ -101,6 +102,12 @@ public final class Pools {
     if (version != null) {
       load(key, version);
     }
+  }
+
+  /** Whether {@code key} has a newer row than the last plan could see. */
+  public boolean hasChangedSinceSettled(Key key) {
+    Version version = read(key);
+    return version != null && version.order() > settledAt;
   }
 
   private void load(Key key, Version version) {
@@ -166,6 +173,7 @@ public final class Pools {
   /** Replaces the plans of the last round with what was observed. */
   public Gains settle(long nowMillis) {
     now = nowMillis;
+    settledAt = order;
     Gains gains = new Gains();
     for (int i = 0; i < unsettled.size(); i++) {
       settle(unsettled.get(i), gains);

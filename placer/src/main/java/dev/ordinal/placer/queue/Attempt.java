@@ -167,7 +167,7 @@ final class Attempt {
   /** Its other machines, and those that have turned over while it gained nothing. */
   private Where instead(Set<Machine> stalled) {
     List<Machine> better =
-        fitting.fleet().turnedOverSince(call.stall.gainedAt()).stream()
+        fitting.turnedOverSince(call.stall.gainedAt()).stream()
             .sorted(Comparator.comparing(call.stall::hasLeft))
             .toList();
     return new Where(

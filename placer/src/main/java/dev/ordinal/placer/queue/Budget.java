@@ -25,7 +25,11 @@ final class Budget {
 
   /** Whether more than this many eighths are used. */
   boolean isOver(int eighths) {
-    return bytes() > bytesMax / 8 * eighths;
+    return bytes() > eighth() * eighths;
+  }
+
+  long eighth() {
+    return bytesMax / 8;
   }
 
   /** Returns false if there is no memory for it. */
@@ -39,7 +43,7 @@ final class Budget {
   boolean beginWait(Call call) {
     String identity = call.client.name().identity();
     long own = waitingByIdentity.merge(identity, call.bytes, Long::sum);
-    return !isOver(7) && (identity.isEmpty() || own <= bytesMax / 8 * 5);
+    return !isOver(7) && (identity.isEmpty() || own <= eighth() * 5);
   }
 
   void end(Call call) {

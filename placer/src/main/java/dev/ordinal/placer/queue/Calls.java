@@ -159,11 +159,19 @@ public final class Calls {
       if (call.answer == null) {
         lines.join(call);
         if (!call.isWaiting) {
-          fresh.add(call);
+          begin(call);
         }
       }
     }
     arriving.clear();
+  }
+
+  private void begin(Call call) {
+    fresh.add(call);
+    if (call.claim != null) {
+      // Until now, its reservation seemed to be another scheduler's, which yields to nobody.
+      lines.wakeAbove(call.priority);
+    }
   }
 
   /** Lets the calls of parked lines begin to wait. */
@@ -251,7 +259,7 @@ public final class Calls {
   /** Another scheduler was faster, or a name is taken by a row that is not a pool. */
   public void refused(Plan.Placing placing, Refusal.OnPool refusal) {
     pools.reload(refusal.key());
-    if (++placing.call().setbacks > REFUSALS_MAX) {
+    if (!pools.hasChangedSinceSettled(refusal.key()) && ++placing.call().setbacks > REFUSALS_MAX) {
       failed(placing.call(), Answer.refused(placing.call().id, refusal.text()));
     } else {
       retry(placing.call());

@@ -41,6 +41,7 @@ public final class Planner {
 
   private long upkeepAt;
   private long sweptAt;
+  private long poolBytesAfterSweep;
 
   /** Until then, capacity that was freed lately is kept for calls that return. */
   private long takeoverUntil = Long.MIN_VALUE;
@@ -84,7 +85,7 @@ public final class Planner {
     keepUp(calls.now());
     Plan plan = new Plan();
     calls.finishEnding(plan);
-    for (Call call; !plan.isFull() && (call = lines.next()) != null; ) {
+    for (Call call; !plan.isFull() && !isSwollen() && (call = lines.next()) != null; ) {
       attempt(call, Objects.requireNonNull(call.line), plan);
     }
     calls.beginWaits();
@@ -247,6 +248,14 @@ public final class Planner {
     if (!lines.loading().isEmpty() && calls.budget.isOver(8)) {
       shed(lines.loading(), now);
     }
+    if (isSwollen()) {
+      sweep(now);
+    }
+  }
+
+  /** Each call may build an index of its own, so a sweep cannot always wait for its time. */
+  private boolean isSwollen() {
+    return pools.bytes() > poolBytesAfterSweep + calls.budget.eighth() && calls.budget.isOver(4);
   }
 
   private void checkStall(Call call, long now) {
@@ -262,6 +271,7 @@ public final class Planner {
     sweptAt = now;
     lines.markNeeded();
     pools.sweep();
+    poolBytesAfterSweep = pools.bytes();
   }
 
   /**

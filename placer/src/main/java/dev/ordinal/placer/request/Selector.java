@@ -15,7 +15,8 @@ public record Selector(List<Term> terms) {
 
   private static final int BYTES_MAX = 4096;
   private static final Pattern WORD = Pattern.compile("[A-Za-z0-9._/-]{1,63}");
-  private static final Pattern TERM = Pattern.compile("(!?)([^!=]*+)(?:(!?)=(.*))?");
+  private static final Pattern TERM =
+      Pattern.compile("(!?)([^!=]*+)(?:(!?)=(.*))?", Pattern.DOTALL);
 
   /**
    * One condition.
