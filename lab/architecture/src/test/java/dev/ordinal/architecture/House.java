@@ -62,6 +62,7 @@ final class House {
     "dev.ordinal.manager.usage..",
     "dev.ordinal.manager.share..",
     "dev.ordinal.manager.waiting..",
+    "dev.ordinal.placer..",
     "dev.ordinal.replay.measure..",
     "dev.ordinal.replay.trace..",
     "dev.ordinal.scheduler.chain..",

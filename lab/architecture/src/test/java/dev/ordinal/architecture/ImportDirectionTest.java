@@ -18,6 +18,7 @@ class ImportDirectionTest {
         List.of(
             "consensus",
             "journal",
+            "placer",
             "server",
             "server.rpc",
             "server.etcd",
