@@ -24,7 +24,7 @@ record Packing(OrdinalClient client, List<String> addresses, Map<String, List<St
   /** Takes a folder, the windows, two times in seconds, the Go program, and Python with its own. */
   static void main(String[] arguments) throws Exception {
     try (LocalCluster cluster = Replicas.start(arguments[0]);
-        OrdinalClient client = OrdinalClient.connect(cluster.addresses())) {
+        OrdinalClient client = Replicas.connect(cluster)) {
       IO.println("ordinal " + OrdinalSystem.versionOf(cluster));
       var programs =
           Map.of("Go", List.of(arguments[4]), "Python", List.of(arguments[5], arguments[6]));

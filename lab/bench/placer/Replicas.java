@@ -7,6 +7,7 @@ import module java.base;
 /** The store that the programs in this folder measure. */
 final class Replicas {
   private static final int MACHINES_IN_COMMIT = 100;
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private Replicas() {}
 
@@ -17,6 +18,14 @@ final class Replicas {
         new Launcher(List.of("env", "-u", "ORDINAL_PATCH", script), List.of()),
         LocalCluster.Layout.onFreePorts(Path.of(folder, "store"), 3),
         true);
+  }
+
+  /** A long pause of the store is a result, and must not end the measurement. */
+  static OrdinalClient connect(LocalCluster cluster) {
+    return OrdinalClient.builder(cluster.addresses())
+        .commitTimeout(PATIENCE)
+        .readTimeout(PATIENCE)
+        .build();
   }
 
   /** Commits what {@code writes} adds for each number from 0 until {@code count}. */

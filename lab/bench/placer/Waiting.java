@@ -27,8 +27,8 @@ record Waiting(OrdinalClient client, Placer placer, String address, AtomicLong n
     int calls = Integer.parseInt(arguments[1]);
     Duration window = Duration.ofSeconds(Long.parseLong(arguments[2]));
     try (LocalCluster cluster = Replicas.start(arguments[0]);
-        OrdinalClient client = OrdinalClient.connect(cluster.addresses());
-        OrdinalClient other = OrdinalClient.connect(cluster.addresses());
+        OrdinalClient client = Replicas.connect(cluster);
+        OrdinalClient other = Replicas.connect(cluster);
         Placer placer = client.placer(NODES);
         Placer patient = other.placer(NODES)) {
       IO.println("ordinal " + OrdinalSystem.versionOf(cluster));
