@@ -11,8 +11,10 @@ import (
 )
 
 const (
-	// With the rest of its frame, a call stays below the store's 16 MiB.
+	// With the rest of its frame, a call stays within the store's limits. A frame beyond them would end the stream.
 	callBytesMax = 14 << 20
+	callPartsMax = 1 << 16
+	callKeysMax  = 1 << 18
 	// A longer list of machines is sent only once in a stream.
 	shortListMax = 16
 	listsMax     = 64
@@ -46,12 +48,14 @@ func newPlaceCall(tasks []Task, options []PlaceOption, began time.Time) (*placeC
 	}
 	message := &pb.PlaceCall{Tasks: make([]*pb.PlaceTask, len(tasks))}
 	call := &placeCall{began: began, deadline: began, done: make(chan struct{}), message: message}
+	parts := 0
 	for index := range tasks {
 		task, err := tasks[index].encode()
 		if err != nil {
 			return nil, err
 		}
 		message.Tasks[index] = task
+		parts += 1 + len(task.Needs.Also) + len(task.Needs.OnMachine) + len(task.Writes.GetGuards()) + len(task.Writes.GetOperations())
 		call.hasOperations = call.hasOperations || len(task.GetWrites().GetOperations()) > 0
 		if machines := tasks[index].Machines; machines != nil {
 			if call.machines == nil {
@@ -59,6 +63,9 @@ func newPlaceCall(tasks []Task, options []PlaceOption, began time.Time) (*placeC
 			}
 			call.machines[index] = slices.Clone(machines)
 		}
+	}
+	if parts > callPartsMax {
+		return nil, invalid("the call has %d tasks, demands, guards and writes; give at most %d", parts, callPartsMax)
 	}
 	for _, apply := range options {
 		if err := apply(call); err != nil {
@@ -74,14 +81,17 @@ func newPlaceCall(tasks []Task, options []PlaceOption, began time.Time) (*placeC
 
 // checkSize reports whether any stream can carry the call with these machines.
 func (c *placeCall) checkSize(machines [][]string) error {
-	bytes := c.bytes
+	bytes, keys := c.bytes, 0
 	for index, list := range machines {
 		if index == 0 || len(list) <= shortListMax || !slices.Equal(list, machines[index-1]) {
-			bytes += listBytes(list)
+			bytes, keys = bytes+listBytes(list), keys+len(list)
 		}
 	}
+	if keys > callKeysMax {
+		return invalid("the call lists %d machines, and the limit is %d; use a selector", keys, callKeysMax)
+	}
 	if bytes > callBytesMax {
-		return invalid("the call has %d bytes, and the limit is %d; shorten its values, or use a selector for its machines", bytes, callBytesMax)
+		return invalid("the call has %d bytes, and the limit is %d; shorten its values or its lists of machines", bytes, callBytesMax)
 	}
 	return nil
 }

@@ -9,7 +9,7 @@ import (
 	pb "example.com/ordinal/internal/storepb"
 )
 
-const waitMax = 365 * 24 * time.Hour
+const waitMax = 366 * 24 * time.Hour
 
 // A PlaceOption applies to one call of a [Placer].
 type PlaceOption func(*placeCall) error

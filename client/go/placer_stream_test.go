@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -86,6 +87,7 @@ func isMessage[M proto.Message](t *testing.T, got M, want string) {
 func TestAWrongCallIsNotSent(t *testing.T) {
 	leader, placer := scriptedPlacer(t)
 	for _, wrong := range []ordinal.Task{
+		{Machines: make([]string, 1<<19)}, {OnMachine: slices.Repeat([]ordinal.MachineDemand{ordinal.Names(1, "port")}, 1<<17)},
 		{Size: cpu(-1)}, {Selector: "\xff"}, {Strategy: 7}, {Value: []byte("a"), ValueTemplate: "b"}, {Lifetime: ordinal.WithTTL(0)},
 		{Value: make([]byte, 16<<20)}, {Also: []ordinal.Demand{{}}}, {OnMachine: []ordinal.MachineDemand{{}}},
 		{OnMachine: []ordinal.MachineDemand{ordinal.Names(2, "port")}}, {OnMachine: []ordinal.MachineDemand{ordinal.Devices("gpu/", nil, 0)}},

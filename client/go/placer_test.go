@@ -99,15 +99,24 @@ func TestWritesCommitWithThePlacement(t *testing.T) {
 	equal(t, must(client.Get(ctx, "queue/1")).Exists(), false)
 }
 
-func TestAnEndedLeaseInAGuardRefusesAReservation(t *testing.T) {
+func TestAGuardThatFailsDuringTheWaitRefusesTheCall(t *testing.T) {
 	ctx, client, placer := placerOn(t, "node/1")
 	must(placer.Place(ctx, task("task/1", 4)))
+	must(client.Put(ctx, "queue/2", nil))
 	lease := must(client.GrantLease(ctx, patience))
-	check(lease.Revoke(ctx))
-	fenced := task("task/2", 4)
-	fenced.Writes = new(ordinal.Writes)
+	queued, fenced := task("task/2", 4), task("task/3", 4)
+	queued.Writes, fenced.Writes = new(ordinal.Writes), new(ordinal.Writes)
+	queued.Writes.RequireExists("queue/2")
 	fenced.Writes.RequireLease(lease.ID())
-	is(t, errorOf(placer.Place(ctx, fenced, ordinal.WaitUpTo(patience), ordinal.ReserveUnder("reservation/"))), ordinal.ErrRefused)
+
+	ended := waiting(t, ctx, placer, queued, ordinal.ReserveUnder("reservation/"))
+	must(client.Delete(ctx, "queue/2"))
+	is(t, <-ended, ordinal.ErrRefused)
+	ended = waiting(t, ctx, placer, fenced, ordinal.ReserveUnder("reservation/"))
+	check(lease.Revoke(ctx))
+	must(client.Delete(ctx, "task/1"))
+	is(t, <-ended, ordinal.ErrRefused)
+	eventually(func() bool { return must(client.Get(ctx, "node/1")).Pool.Allocations() == 0 })
 }
 
 func TestAMoveRefusesCandidatesOutsideItsRange(t *testing.T) {

@@ -70,7 +70,7 @@ func TestSelectorsNamedMachinesAndStrategiesChoose(t *testing.T) {
 	ctx, client, placer := placerInZones(t, "a1", "a2", "b1", "c1")
 	must(placer.PlaceGang(ctx, []ordinal.Task{taskOn("node/a1", "task/a", 1), taskOn("node/b1", "task/b", 3), taskOn("node/c1", "task/c", 1)}))
 	must(placer.Place(ctx, taskOn("node/c1", "task/d", 1)))
-	must(placer.Place(ctx, taskOn("node/b1", "task/e", 0)))
+	must(placer.PlaceGang(ctx, gangOf(2, taskOn("node/b1", "task/e", 0))))
 	must(placer.PlaceGang(ctx, gangOf(2, taskOn("node/a2", "task/idle-", 0))))
 	for _, each := range []struct {
 		task ordinal.Task
@@ -89,6 +89,25 @@ func TestSelectorsNamedMachinesAndStrategiesChoose(t *testing.T) {
 		must(client.Delete(ctx, "task/new"))
 	}
 	is(t, errorOf(placer.Place(ctx, ordinal.Task{Key: "task/new", Machines: []string{}})), ordinal.ErrNeverFits)
+}
+
+func TestAGangCanUseAListOfMachinesThatItAlsoReplaces(t *testing.T) {
+	ctx, _, placer := placerOn(t, "node/1", "node/2")
+	listing := func(machine string, number int) ordinal.Task {
+		listed := taskOn(machine, fmt.Sprint("task/", machine, number), 0)
+		for index := range 16 {
+			listed.Machines = append(listed.Machines, fmt.Sprintf("node/gone-%d-%d", number, index))
+		}
+		return listed
+	}
+	var fillers []ordinal.Task
+	for number := range 64 { // A stream remembers no more.
+		fillers = append(fillers, listing("node/1", number))
+	}
+	must(placer.PlaceGang(ctx, fillers))
+	oldest := listing("node/1", 0)
+	oldest.Key = "task/again"
+	equal(t, machinesOf(must(placer.PlaceGang(ctx, []ordinal.Task{oldest, listing("node/2", 0)}))), []string{"node/1", "node/2"})
 }
 
 func TestAGangStaysTogetherOrApart(t *testing.T) {
