@@ -2,9 +2,14 @@ package dev.ordinal.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.client.Amounts;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Transaction;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.testbed.Ordinal;
 import dev.ordinal.testbed.Program;
+import java.io.BufferedReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,7 +42,7 @@ class NodeExampleIT {
   @TempDir private Path folder;
 
   @Test
-  void aNodeProgramCommitsHoldsALockAndSubscribes() throws Exception {
+  void aNodeProgramCommitsHoldsALockSubscribesAndPlaces() throws Exception {
     Program.require("npm", "ORDINAL_NODE");
     Path example = Page.PROJECT.resolve("examples").resolve("node");
     for (String file : List.of("package.json", "client.mjs", "main.mjs")) {
@@ -54,6 +59,31 @@ class NodeExampleIT {
       Files.writeString(folder.resolve("lost.mjs"), LOST_REPLY);
       assertThat(Program.run(0, Program.of(folder, "node", "lost.mjs", protos, address)))
           .contains("'': Error", "'lost': OutcomeUnknown");
+      placeWithTheManualsProgram(protos, address);
+    }
+  }
+
+  private void placeWithTheManualsProgram(String protos, String address) throws Exception {
+    Page.Block program =
+        Page.read(Page.PROJECT.resolve("docs/develop/clients.md")).blocks().stream()
+            .filter(block -> block.language().equals("js"))
+            .findFirst()
+            .orElseThrow();
+    Files.writeString(folder.resolve("place.mjs"), program.text());
+    try (OrdinalClient client = OrdinalClient.connect(List.of(address))) {
+      Transaction machine =
+          Transaction.blind().createPool(Key.of("node/n1"), Amounts.of("cpu", 8)).build();
+      client.commit(machine).orThrow();
+      assertThat(Program.run(0, Program.of(folder, "node", "place.mjs", protos, address, "task/a")))
+          .contains("task/a runs on node/n1");
+      Process second = Program.of(folder, "node", "place.mjs", protos, address, "task/b").start();
+      try (BufferedReader said = second.inputReader()) {
+        assertThat(said.readLine()).isEqualTo("task/b waits");
+        client.commit(Transaction.blind().delete(Key.of("task/a")).build()).orThrow();
+        assertThat(said.lines()).containsExactly("task/b runs on node/n1");
+      } finally {
+        second.destroyForcibly();
+      }
     }
   }
 }
