@@ -50,8 +50,17 @@ final class CallDecoder {
   private record Known(dev.ordinal.proto.store.v1.Needs message, @Nullable Eligible machines) {}
 
   Request decode(PlaceCall call, MachineLists lists) {
-    // Later calls may refer to a list, even if this one is invalid.
-    call.getTasksList().forEach(task -> lists.remember(task.getNeeds().getMachines()));
+    try {
+      return decodeInOrder(call, lists);
+    } catch (RuntimeException e) {
+      // Later calls may refer to a list, even if this one is invalid.
+      call.getTasksList().forEach(task -> lists.remember(task.getNeeds().getMachines()));
+      throw e;
+    }
+  }
+
+  /** A task may give a new list the number of one to which an earlier task refers. */
+  private Request decodeInOrder(PlaceCall call, MachineLists lists) {
     requireKnown(call);
     if (call.getId() < 1 || call.getId() > Request.ID_MAX) {
       throw new IllegalArgumentException(
@@ -60,6 +69,7 @@ final class CallDecoder {
     }
     List<Task> tasks = new ArrayList<>(call.getTasksCount());
     for (PlaceTask task : call.getTasksList()) {
+      lists.remember(task.getNeeds().getMachines());
       tasks.add(task(task, lists));
     }
     Affinity affinity =
