@@ -150,6 +150,17 @@ class CallTest {
   }
 
   @Test
+  void aGangUsesUpNoPoolThatItsLastTaskNeeds() {
+    List<String> disks = List.of("disk/0", "disk/1", "disk/2");
+    disks.forEach(disk -> store.createPool(disk, "slots=2"));
+    long call = caller.place(task("task/mirror", "cpu=1").also("slots=1", 2, disks).gang(3));
+
+    leader.settle();
+
+    assertThat(caller.status(call)).isEqualTo(PLACED);
+  }
+
+  @Test
   void theLastFreePortIsFoundAmongManyMachines() {
     store.createMachines(99, "cpu=8");
     IntStream.range(0, 101)

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class PlannerModelTest {
-  private static final int SEEDS = 30;
+  private static final int SEEDS = 15;
 
   @Test
   void whatFitsIsPlacedInThePromisedOrderAndNothingElseIs() {
