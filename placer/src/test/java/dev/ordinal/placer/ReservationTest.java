@@ -82,6 +82,34 @@ class ReservationTest {
   }
 
   @Test
+  void itMovesToAnotherDeviceOfItsOnlyMachine() {
+    store.createPool("node/only", "cpu=8");
+    assertLeavesTheServiceFor(task("task/large", "cpu=1").also("cpu=8", 1, List.of("device/{name}/")));
+  }
+
+  @Test
+  void itMovesToAnotherCandidateOfASharedDemand() {
+    store.createPool("node/only", "cpu=8");
+    assertLeavesTheServiceFor(task("task/large", "cpu=1").also("cpu=8", 1, List.of("device/only/0", "device/only/1")));
+  }
+
+  private void assertLeavesTheServiceFor(Wish wish) {
+    store.createPool("device/only/0", "cpu=8");
+    store.allocate("service", "cpu=1", "device/only/0");
+    createBusy("device/only/1");
+    long call = caller.place(wish.reserving());
+    leader.settle();
+    assertThat(store.poolsOf(RESERVATIONS + "task/large")).contains("device/only/0");
+
+    for (int second = 0; second < 30 && caller.status(call) == null; second++) {
+      turn("device/only/1");
+      leader.pass(1_000);
+    }
+
+    assertThat(store.poolsOf("task/large")).containsExactly("node/only", "device/only/1");
+  }
+
+  @Test
   void itFindsItsWayAmongManyMachinesThatItMayNotUse() {
     createBusy("node/busy", "zone=a");
     store.createMachines(100, "cpu=2");

@@ -62,7 +62,7 @@ public final class Fleet {
   }
 
   /** Follows a pool that is new, gone, or may have other labels. */
-  void reshape(Stock stock, long now) {
+  void reshape(Stock stock) {
     Machine known = machines.get(stock.key);
     if (known != null && stock.isPool() && known.labels().equals(stock.labels())) {
       return;
@@ -77,7 +77,7 @@ public final class Fleet {
             .max()
             .orElse(-1);
     if (stock.isPool() && prefixLength >= 0) {
-      add(new Machine(stock, prefixLength, now));
+      add(new Machine(stock, prefixLength));
     }
   }
 
@@ -171,9 +171,9 @@ public final class Fleet {
         .orElseGet(() -> machines.values().stream());
   }
 
-  void countEnds(Key key, long ended, long now) {
+  void noteTurnover(Key key) {
     Machine machine = machines.get(key);
-    if (machine != null && machine.countEnds(ended, now)) {
+    if (machine != null) {
       turned.addLast(machine);
       if (turned.size() > TURNED_MAX) {
         turned.removeFirst();

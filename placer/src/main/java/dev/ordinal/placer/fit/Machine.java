@@ -16,16 +16,13 @@ public final class Machine implements Template.Subject {
 
   private final PoolLabels labels;
   private final int prefixLength;
-  private long turnBeganAt;
-  private long turnLeft;
-  private long lastTurnBeganAt = Long.MIN_VALUE;
+  
 
-  Machine(Stock stock, int prefixLength, long now) {
+  Machine(Stock stock, int prefixLength) {
     this.stock = stock;
     this.labels = stock.labels();
     this.prefixLength = prefixLength;
-    this.turnBeganAt = now;
-    this.turnLeft = stock.allocations();
+    
   }
 
   @Override
@@ -54,22 +51,7 @@ public final class Machine implements Template.Subject {
     }
   }
 
-  /**
-   * Counts tasks that have ended. A machine has <em>turned over</em> when as many have ended as it
-   * ran, so a reservation there would probably have become free. Returns whether it just has.
-   */
-  boolean countEnds(long ended, long now) {
-    turnLeft -= ended;
-    if (turnLeft > 0) {
-      return false;
-    }
-    lastTurnBeganAt = turnBeganAt;
-    turnBeganAt = now;
-    turnLeft = stock.allocations();
-    return true;
-  }
-
   boolean hasTurnedOverSince(long time) {
-    return lastTurnBeganAt >= time;
+ return stock.hasTurnedOverSince(time);
   }
 }

@@ -87,9 +87,9 @@ public final class Pools {
 
   private void observe(Stock stock, KeyState state) {
     long ended = stock.observe(state);
-    if (ended > 0) {
+    if (stock.countEnds(ended, now)) {
       for (Fleet fleet : fleets.values()) {
-        fleet.countEnds(stock.key, ended, now);
+        fleet.noteTurnover(stock.key);
       }
     }
     stock.isWithheld |= ended > 0 && order > withheldAfter;
@@ -163,7 +163,7 @@ public final class Pools {
       fleets.put(prefixes, fleet);
       for (Key prefix : prefixes) {
         for (Stock stock : under(prefix)) {
-          fleet.reshape(stock, now);
+          fleet.reshape(stock);
         }
       }
     }
@@ -186,7 +186,7 @@ public final class Pools {
     Stock.Change change = stock.settle();
     if (change == Stock.Change.SHAPE) {
       inOrder.compute(stock.key, (_, _) -> stock.isPool() ? stock : null);
-      fleets.values().forEach(fleet -> fleet.reshape(stock, now));
+      fleets.values().forEach(fleet -> fleet.reshape(stock));
       gains.hasNewShape = true;
     }
     if (change != Stock.Change.NONE) {
@@ -230,6 +230,12 @@ public final class Pools {
   public double shortfall(Key pool) {
     Stock stock = stocks.get(pool);
     return stock == null ? 0 : stock.shortfall();
+  }
+
+  /** Whether, since {@code time}, as many tasks have ended in a pool as it ran. */
+  public boolean hasTurnedOverSince(Key pool, long time) {
+    Stock stock = stocks.get(pool);
+    return stock != null && stock.hasTurnedOverSince(time);
   }
 
   /** Whether {@code ask} could be met if no reservation were in the way. */

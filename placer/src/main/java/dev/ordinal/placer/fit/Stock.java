@@ -44,6 +44,7 @@ final class Stock {
   private int tries;
   private boolean isTaken;
   private boolean isReserved;
+  private @Nullable Turnover turnover;
 
   /** How settling has changed it. */
   enum Change {
@@ -67,6 +68,18 @@ final class Stock {
     exists = state.exists();
     latest = state instanceof KeyState.Pool(var next) && !next.status().isName() ? next : null;
     return latest == null ? 0 : before - latest.allocations();
+  }
+
+  /** Follows each {@link #observe}. Returns whether the pool has just turned over. */
+  boolean countEnds(long ended, long now) {
+    if (latest != null && turnover == null) {
+      turnover = new Turnover(latest.allocations(), now);
+    }
+    return ended > 0 && turnover != null && turnover.count(ended, allocations(), now);
+  }
+
+  boolean hasTurnedOverSince(long time) {
+    return turnover != null && turnover.hasHappenedSince(time);
   }
 
   /** Replaces the plans with the committed state. */

@@ -116,7 +116,7 @@ final class Trial {
     return sight.view() == View.EMPTY
         ? Comparator.comparingInt(Stock::tries)
         : Comparator.comparingDouble(
-            stock -> sight.owns().test(stock.key) ? Double.NEGATIVE_INFINITY : -stock.freeShare());
+            stock -> sight.keeps().test(stock.key) ? Double.NEGATIVE_INFINITY : -stock.freeShare());
   }
 
   private boolean takePools(Ask<?> ask, List<Stock> candidates, boolean isInGang) {

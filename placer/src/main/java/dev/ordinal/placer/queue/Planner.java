@@ -261,7 +261,7 @@ public final class Planner {
   private void checkStall(Call call, long now) {
     if (call.line != null
         && call.stall.isDue(now)
-        && !pools.fleet(call.client.prefixes()).turnedOverSince(call.stall.gainedAt()).isEmpty()) {
+        && (call.line.gang().hasChoice() || !pools.fleet(call.client.prefixes()).turnedOverSince(call.stall.gainedAt()).isEmpty())) {
       call.stall.wantsMove = true;
       lines.wake(call);
     }

@@ -1,7 +1,6 @@
 package dev.ordinal.placer.queue;
 
 import dev.ordinal.journal.transaction.Key;
-import dev.ordinal.placer.fit.Machine;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
@@ -21,7 +20,7 @@ final class Stall {
   private long dueAt;
   private @Nullable SequencedSet<Key> left;
 
-  /** Whether the next attempt looks for other machines. */
+  /** Whether the next attempt looks for other pools. */
   boolean wantsMove;
 
   /** The reservation is new. */
@@ -50,17 +49,17 @@ final class Stall {
     return isDue;
   }
 
-  void moveFrom(Collection<Machine> machines) {
+  void moveFrom(Collection<Key> pools) {
     patienceMillis += patienceMillis / 2;
     SequencedSet<Key> all = left == null ? new LinkedHashSet<>() : left;
-    machines.forEach(machine -> all.addLast(machine.key()));
+    pools.forEach(all::addLast);
     while (all.size() > LEFT_MAX) {
       all.removeFirst();
     }
     left = all;
   }
 
-  boolean hasLeft(Machine machine) {
-    return left != null && left.contains(machine.key());
+  boolean hasLeft(Key pool) {
+    return left != null && left.contains(pool);
   }
 }

@@ -19,7 +19,7 @@ public record Ask<C>(Size size, List<C> candidates, int count, boolean isName) {
       throw new IllegalArgumentException("an exclusive demand has no amounts, was " + size);
     }
     boolean isOpenEnded =
-        !isName && candidates.stream().anyMatch(each -> each instanceof Template t && t.isPrefix());
+        !isName && hasPrefix(candidates);
     if (count < 1 || count > Limits.DEMANDS_MAX || (!isOpenEnded && count > candidates.size())) {
       throw new IllegalArgumentException(
           "the demand for %s cannot take %s of its %d candidates; a row holds at most %d"
@@ -29,6 +29,15 @@ public record Ask<C>(Size size, List<C> candidates, int count, boolean isName) {
                   candidates.size(),
                   Limits.DEMANDS_MAX));
     }
+  }
+
+  /** Whether it asks for amounts, and may leave some of its pools out. */
+  public boolean hasChoice() {
+    return !isName && (candidates.size() > count || hasPrefix(candidates));
+  }
+
+  private static boolean hasPrefix(List<?> candidates) {
+    return candidates.stream().anyMatch(each -> each instanceof Template template && template.isPrefix());
   }
 
   /** Such as {@code shares=500 of each of 2 of gpu/{name}/}. */
