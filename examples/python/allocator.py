@@ -23,7 +23,7 @@ from typing import Any
 from ordinal.store import Client, Demand, Devices, Placer, RefusedError, Row, Task, Transaction, View, Writes, wait_any
 
 LEASE_SECONDS, RETRY_SECONDS, DAY = 10, 5, 86_400
-Calls = dict[Row, tuple[bytes, float, Future[Any]]]  # For a request: the host that its call names, if any, and when.
+Calls = dict[bytes, tuple[bytes, float, Future[Any]]]  # For a request: the host that its call names, if any, and when.
 
 
 @dataclass(frozen=True)
@@ -118,7 +118,7 @@ class Round:
         calls, promised = Calls(), defaultdict[bytes, Counter[str]](Counter)
         waiting = self.jobs.keys() - self.boxes.keys()
         for name in sorted(waiting, key=lambda name: (-self.jobs[name].priority, self.requests[name].modified_at)):
-            request, tenant = self.requests[name], name.split(b"/")[0]
+            request, tenant = name + b" " + self.requests[name].value, name.split(b"/")[0]
             pinned, since, call = earlier.get(request, (b"", 0, None))
             host, victims = b"", list[Sandbox]()
             if pinned or name in self.reserved:
