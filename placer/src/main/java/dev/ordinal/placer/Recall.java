@@ -87,6 +87,10 @@ final class Recall {
 
   private void note(JournalRecord record) {
     readThrough = record.order();
+    if (record.effects().isEmpty()) {
+      // An undo that found no rows came after its tasks had ended. They must not run again.
+      return;
+    }
     for (Label label : record.labels()) {
       boolean undoes = label.name().equals(Receipt.UNDOES);
       List<long[]> runs =
