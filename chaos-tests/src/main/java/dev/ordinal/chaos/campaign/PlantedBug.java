@@ -88,6 +88,17 @@ record PlantedBug(
         ofPools("M62 a partial move frees the quota", Kind.WRONG_EFFECT),
         ofPools("M63 a swap is judged only in order", Kind.WRONG_REFUSAL),
         bug(
+            "M70 a new leader ignores the receipts of the last one",
+            List.of(Kind.PLACED_TWICE, Kind.WRONG_PLACEMENT),
+            List.of(),
+            "kill-leader",
+            "break-connections"),
+        bug(
+            "M71 a call that is sent again loses its turn",
+            List.of(Kind.OVERTAKEN),
+            List.of(),
+            "kill-leader"),
+        bug(
             "M49 subscribers stay on a replica that is cut off",
             List.of(),
             List.of(),
@@ -105,6 +116,7 @@ record PlantedBug(
                 Mutants.ofConsensus(),
                 Mutants.read(SystemRun.class, "journal.diff"),
                 Mutants.read(SystemRun.class, "pools.diff"),
+                Mutants.read(SystemRun.class, "placer.diff"),
                 Mutants.read(PlantedBug.class, "replicas.diff"))
             .flatMap(List::stream)
             .toList();

@@ -35,6 +35,16 @@ public record Anomaly(Kind kind, String detail) {
     ALLOCATED_TWICE,
     /** A pool counts something as used that no row holds. */
     LEAKED,
+    /** The placer has placed a call again, without undoing its first placement. */
+    PLACED_TWICE,
+    /** The rows of a call are not what it asked for, or not what its answer says. */
+    WRONG_PLACEMENT,
+    /** The tasks of the placer and its rival take more than a pool has. */
+    OVERBOOKED,
+    /** A waiting call was placed before an equal one whose turn it was. */
+    OVERTAKEN,
+    /** A reservation exists although all calls have been answered. */
+    RESERVATION_LEFT,
 
     /** Two reads of one list contradict each other in its order. */
     INCOMPATIBLE_ORDER,
@@ -81,6 +91,8 @@ public record Anomaly(Kind kind, String detail) {
         case WRONG_END -> Guarantee.EXPIRY;
         case WRONG_SUBSCRIPTION -> Guarantee.SUBSCRIPTIONS;
         case ALLOCATED_TWICE, LEAKED -> Guarantee.POOLS;
+        case PLACED_TWICE, WRONG_PLACEMENT, OVERBOOKED, OVERTAKEN, RESERVATION_LEFT ->
+            Guarantee.PLACER;
         case INCOMPATIBLE_ORDER,
             DUPLICATE_ELEMENT,
             GARBAGE_READ,

@@ -16,6 +16,7 @@ public enum Guarantee {
   EXPIRY("expiry is atomic, and never early", JournalJudge.class, "expirations"),
   SUBSCRIPTIONS("subscriptions are ordered and gap-free", JournalJudge.class, "records"),
   POOLS("nothing is allocated twice, and nothing leaks", PoolJudge.class, "states"),
+  PLACER("the placer starts a call once, in its turn", PlacerJudge.class, "calls"),
   LISTS("lists are strictly serializable", AppendJudge.class, "operations"),
   REGISTERS("registers are linearizable", RegisterJudge.class, "operations");
 
@@ -31,7 +32,8 @@ public enum Guarantee {
 
   /** Returns the result for this guarantee, given all anomalies of {@code history}. */
   public Check check(History history, List<Anomaly> anomalies) {
-    boolean lacksInput = judge == JournalJudge.class && history.journal().isEmpty();
+    boolean lacksInput =
+        (judge == JournalJudge.class || judge == PlacerJudge.class) && history.journal().isEmpty();
     long violations = count(anomalies, anomaly -> anomaly.kind().violates() == this);
     return new Check(
         claim, judge.getSimpleName(), lacksInput ? 0 : checked(history), unit, violations);
@@ -52,6 +54,7 @@ public enum Guarantee {
       case EXPIRY -> count(history.journal(), entry -> entry.id().equals(JournalEntry.ENDED));
       case SUBSCRIPTIONS -> history.recordsHeard();
       case POOLS -> PoolJudge.states(history);
+      case PLACER -> history.placer().answered();
       case LISTS -> ListTransaction.all(history).size();
       case REGISTERS ->
           RegisterJudge.calls(history).values().stream()

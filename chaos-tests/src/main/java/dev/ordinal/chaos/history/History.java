@@ -21,7 +21,8 @@ public record History(
     List<Heard> subscriptions,
     List<LeaseCall> leases,
     long begin,
-    Map<Integer, ClientRole> roles) {
+    Map<Integer, ClientRole> roles,
+    PlacerHistory placer) {
   public History {
     operations = List.copyOf(operations);
     journal = List.copyOf(journal);
@@ -36,7 +37,7 @@ public record History(
       List<JournalEntry> journal,
       List<Heard> subscriptions,
       List<LeaseCall> leases) {
-    this(operations, journal, subscriptions, leases, 0, Collections.emptyMap());
+    this(operations, journal, subscriptions, leases, 0, Collections.emptyMap(), PlacerHistory.NONE);
   }
 
   /** What clients wanted to change. */

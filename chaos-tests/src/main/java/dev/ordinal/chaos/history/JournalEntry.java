@@ -13,6 +13,9 @@ public record JournalEntry(long order, String id, List<Effect> effects) {
   /** In the place of an ID: the store itself deleted what had come to its end. */
   public static final String ENDED = "";
 
+  /** In the place of an ID: the transaction has none, like those of the placer. */
+  public static final String UNSIGNED = "?";
+
   public JournalEntry {
     effects = List.copyOf(effects);
   }

@@ -80,10 +80,10 @@ public final class JournalJudge {
     last = entry.order();
     SeenOperation.Commit commit = commits.get(entry.id());
     if (entry.id().equals(JournalEntry.ENDED)) {
-      checkEnd(entry);
+      checkEnd(withoutPlacer(entry));
     } else if (commit != null) {
       check(entry, commit);
-    } else if (!StoreRows.make(entry)) {
+    } else if (!StoreRows.make(entry) && !PlacerJudge.isInChargeOf(entry)) {
       add(Kind.INVENTED, "%s: nobody sent it".formatted(entry));
     }
     replay.apply(entry);
@@ -101,6 +101,13 @@ public final class JournalJudge {
       anomalies.add(anomaly);
     }
     claims = trial.claims();
+  }
+
+  /** One entry can end the leases of clients together with those of reservations. */
+  private static JournalEntry withoutPlacer(JournalEntry entry) {
+    List<Effect> others =
+        entry.effects().stream().filter(effect -> !PlacerJudge.isInChargeOf(effect)).toList();
+    return new JournalEntry(entry.order(), entry.id(), others);
   }
 
   private void checkEnd(JournalEntry entry) {

@@ -9,7 +9,10 @@ public final class Judges {
 
   /** Everything that any judge finds wrong with {@code history}. */
   public static List<Anomaly> judge(History history) {
-    return judge(history, JournalJudge.judge(history));
+    return judge(
+        history,
+        Stream.concat(JournalJudge.judge(history).stream(), PlacerJudge.judge(history).stream())
+            .toList());
   }
 
   /**

@@ -31,7 +31,9 @@ public sealed interface SeenChange {
    */
   record Claim(String key, long delta, long lease) implements SeenChange {}
 
-  /** A change that names pools. All its keys are in {@link PoolJudge#KEYS}. */
+  /**
+   * A change that names pools. Its keys are in {@link PoolJudge#KEYS} or {@link PlacerJudge#KEYS}.
+   */
   sealed interface OnPools extends SeenChange {
     String key();
   }

@@ -7,7 +7,7 @@
  * replays what clients asked for; {@code AppendJudge} and {@code RegisterJudge} trust nobody and
  * look only at what clients saw, and when. If the first is content and another is not, order IDs
  * lie; if it is the other way round, the journal or a subscription does. {@code PoolJudge} also
- * checks the sums of resource pools. PURE.
+ * checks the sums of resource pools, and {@code PlacerJudge} the answers of the placer. PURE.
  */
 @NullMarked
 package dev.ordinal.chaos.history;

@@ -46,9 +46,6 @@ public final class ClientTerms {
   static final String ID = "id";
   private static final String CAUSE = "cause";
 
-  /** In the place of an ID: the record is of somebody who writes no history. */
-  private static final String STRANGER = "?";
-
   private ClientTerms() {}
 
   /**
@@ -196,7 +193,8 @@ public final class ClientTerms {
   }
 
   static JournalEntry entry(JournalRecord record) {
-    String stranger = record.labels().containsKey(CAUSE) ? JournalEntry.ENDED : STRANGER;
+    String stranger =
+        record.labels().containsKey(CAUSE) ? JournalEntry.ENDED : JournalEntry.UNSIGNED;
     return new JournalEntry(
         record.order().value(),
         record.labels().getOrDefault(ID, stranger),

@@ -78,6 +78,7 @@ public final class Load implements RecordedLoad {
       lister.run();
       return null;
     });
+    load.run(new PlacerLoad(load.context, chance.split()));
     return load;
   }
 

@@ -67,7 +67,7 @@ final class PoolTerms {
     return single.distinct(demand.distinct());
   }
 
-  private static Amounts amounts(SeenAmounts amounts) {
+  static Amounts amounts(SeenAmounts amounts) {
     return Amounts.of(SeenAmounts.CPU, amounts.cpu()).and(SeenAmounts.MEMORY, amounts.memory());
   }
 

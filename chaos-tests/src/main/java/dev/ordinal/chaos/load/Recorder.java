@@ -5,6 +5,8 @@ import dev.ordinal.chaos.history.Heard;
 import dev.ordinal.chaos.history.History;
 import dev.ordinal.chaos.history.JournalEntry;
 import dev.ordinal.chaos.history.LeaseCall;
+import dev.ordinal.chaos.history.PlacerCall;
+import dev.ordinal.chaos.history.PlacerHistory;
 import dev.ordinal.chaos.history.SeenOperation;
 import dev.ordinal.chaos.history.Told;
 import java.util.List;
@@ -19,6 +21,8 @@ import java.util.concurrent.atomic.LongAdder;
 final class Recorder {
   private final Queue<SeenOperation> operations = new ConcurrentLinkedQueue<>();
   private final Queue<LeaseCall> leases = new ConcurrentLinkedQueue<>();
+  private final Queue<PlacerCall> calls = new ConcurrentLinkedQueue<>();
+  private final Queue<PlacerHistory.Due> dues = new ConcurrentLinkedQueue<>();
   private final Map<Integer, ClientRole> roles = new ConcurrentHashMap<>();
   private final LongAdder acknowledged = new LongAdder();
   private final AtomicLong lastAcknowledged = new AtomicLong();
@@ -39,6 +43,14 @@ final class Recorder {
     leases.add(call);
   }
 
+  void called(PlacerCall call) {
+    calls.add(call);
+  }
+
+  void promised(PlacerHistory.Due due) {
+    dues.add(due);
+  }
+
   /** How many commits took effect, as their clients know. */
   long acknowledged() {
     return acknowledged.sum();
@@ -51,6 +63,12 @@ final class Recorder {
 
   History history(List<JournalEntry> journal, List<Heard> subscriptions) {
     return new History(
-        List.copyOf(operations), journal, subscriptions, List.copyOf(leases), 0, roles);
+        List.copyOf(operations),
+        journal,
+        subscriptions,
+        List.copyOf(leases),
+        0,
+        roles,
+        new PlacerHistory(List.copyOf(calls), List.copyOf(dues)));
   }
 }

@@ -7,12 +7,15 @@ enum Features {
   /** It reaches the newest level, and clients then send conditional transactions too. */
   CONDITIONS,
   /** As {@link #CONDITIONS}, and clients also use and watch resource pools. */
-  POOLS;
+  POOLS,
+  /** As {@link #CONDITIONS}, and each leader also runs a placer, beside a rival scheduler. */
+  PLACER;
 
   static Features of(long seed) {
-    return switch (Math.floorMod(seed, 4)) {
+    return switch (Math.floorMod(seed, 8)) {
       case 0 -> CONDITIONS;
-      case 2 -> POOLS;
+      case 2, 6 -> POOLS;
+      case 4 -> PLACER;
       default -> FIRST_LEVEL;
     };
   }

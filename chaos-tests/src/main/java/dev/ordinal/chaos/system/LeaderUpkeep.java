@@ -31,18 +31,20 @@ final class LeaderUpkeep implements Asker {
   private final long ordersMax;
   private final Map<Integer, Measured> measured = new HashMap<>();
 
-  private LeaderUpkeep(RunContext context, Chance chance, boolean upgrades) {
-    this.upgrades = upgrades;
+  private LeaderUpkeep(RunContext context, Chance chance, Features features) {
+    this.upgrades = features != Features.FIRST_LEVEL;
     this.context = context;
     this.chance = chance;
     this.restMax = chance.pick(2, 20) * Conditions.TICK;
     this.graceMillisMax = chance.pick(0, 0, 1_000);
-    this.ordersMax = chance.pick(0, 2, 8, 30);
+    // Without the journal, a placer cannot tell what has become of a call that is sent again.
+    this.ordersMax =
+        features == Features.PLACER ? chance.pick(30, 1_000, 1_000) : chance.pick(0, 2, 8, 30);
   }
 
   /** Takes care until calm. */
-  static void start(RunContext context, Chance chance, boolean upgrades) {
-    new LeaderUpkeep(context, chance, upgrades).rest();
+  static void start(RunContext context, Chance chance, Features features) {
+    new LeaderUpkeep(context, chance, features).rest();
   }
 
   private void rest() {

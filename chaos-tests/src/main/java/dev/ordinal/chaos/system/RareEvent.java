@@ -54,6 +54,12 @@ public enum RareEvent {
   POOL_DRAINED,
   /** The use of a pool exceeded its capacity. */
   OVERCOMMITTED,
+  /** A placer found in the journal that an earlier one had placed a call. */
+  PLACEMENT_RECALLED,
+  /** A call was placed just as it was withdrawn, and its rows were deleted again. */
+  PLACEMENT_UNDONE,
+  /** A waiting call went on waiting on another stream. */
+  QUEUED_AGAIN,
   /** A replica took over the state of another one. */
   INSTALLED
 }

@@ -5,6 +5,8 @@ import dev.ordinal.chaos.history.Heard;
 import dev.ordinal.chaos.history.History;
 import dev.ordinal.chaos.history.JournalEntry;
 import dev.ordinal.chaos.history.LeaseCall;
+import dev.ordinal.chaos.history.PlacerCall;
+import dev.ordinal.chaos.history.PlacerHistory;
 import dev.ordinal.chaos.history.SeenContent;
 import dev.ordinal.chaos.history.SeenOperation;
 import dev.ordinal.journal.record.JournalRecord;
@@ -25,6 +27,8 @@ final class Recorder {
   private final List<JournalEntry> journal = new ArrayList<>();
   private final List<Heard> subscriptions = new ArrayList<>();
   private final List<LeaseCall> leases = new ArrayList<>();
+  private final List<PlacerCall> calls = new ArrayList<>();
+  private final List<PlacerHistory.Due> dues = new ArrayList<>();
   private final Set<RareEvent> sights = EnumSet.noneOf(RareEvent.class);
   private final Map<Integer, ClientRole> roles = new HashMap<>();
   private final PoolSights pools = new PoolSights();
@@ -51,6 +55,15 @@ final class Recorder {
   void said(long now, LeaseCall call) {
     leases.add(call);
     trace.surroundings(now, 0, call.toString());
+  }
+
+  void called(long now, PlacerCall call) {
+    calls.add(call);
+    trace.surroundings(now, 0, call.toString());
+  }
+
+  void promised(PlacerHistory.Due due) {
+    dues.add(due);
   }
 
   void saw(RareEvent sight) {
@@ -89,6 +102,7 @@ final class Recorder {
   }
 
   History history() {
-    return new History(operations, journal, subscriptions, leases, begin, roles);
+    return new History(
+        operations, journal, subscriptions, leases, begin, roles, new PlacerHistory(calls, dues));
   }
 }

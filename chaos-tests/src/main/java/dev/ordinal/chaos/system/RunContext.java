@@ -30,6 +30,11 @@ record RunContext(
     return gateway.now() * (NANOS_A_MILLI / MOMENTS_A_MILLI);
   }
 
+  /** The time on the journal's clock. */
+  long millis() {
+    return gateway.now() / MOMENTS_A_MILLI;
+  }
+
   void did(SeenOperation operation) {
     recorder.did(gateway.now(), operation);
   }

@@ -44,6 +44,7 @@ final class StoreApplication implements Application {
   private final List<StoreClient> clients = new ArrayList<>();
   private final List<Follower> followers = new ArrayList<>();
   private @Nullable RunContext context;
+  private @Nullable PlacerScene placers;
 
   StoreApplication(Conditions conditions, Chance chance, Trace trace, long begin, long seed) {
     this.features = Features.of(seed);
@@ -84,16 +85,20 @@ final class StoreApplication implements Application {
     for (int holder = chance.between(0, LEASE_HOLDERS_MAX); holder > 0; holder--) {
       LeaseHolder.start(last + holder, opened, chance.split(), workload);
     }
-    LeaderUpkeep.start(opened, chance.split(), features != Features.FIRST_LEVEL);
+    LeaderUpkeep.start(opened, chance.split(), features);
     if (features == Features.POOLS) {
       PoolWatcher.start(last + LEASE_HOLDERS_MAX + 1, opened, watchChance);
+    }
+    if (features == Features.PLACER) {
+      placers = PlacerScene.start(opened, chance.split());
     }
   }
 
   @Override
   public boolean isContent() {
     return clients.stream().allMatch(StoreClient::isContent)
-        && followers.stream().allMatch(Follower::isContent);
+        && followers.stream().allMatch(Follower::isContent)
+        && (placers == null || placers.isContent());
   }
 
   Set<RareEvent> sights() {

@@ -72,11 +72,17 @@ final class Terms {
     Map<String, List<String>> placements = new TreeMap<>();
     for (GroupOutcome group : groups) {
       if (group instanceof GroupOutcome.Accepted(_, List<Placement> made)) {
-        made.forEach(
-            row -> placements.put(text(row.key()), row.pools().stream().map(Terms::text).toList()));
+        placements.putAll(pools(made));
       }
     }
     return new Told.Committed(order, groups.stream().map(Terms::way).toList(), placements);
+  }
+
+  /** By the key of each row. */
+  static Map<String, List<String>> pools(List<Placement> rows) {
+    Map<String, List<String>> pools = new TreeMap<>();
+    rows.forEach(row -> pools.put(text(row.key()), row.pools().stream().map(Terms::text).toList()));
+    return pools;
   }
 
   private static int way(GroupOutcome outcome) {
@@ -95,10 +101,8 @@ final class Terms {
         return new JournalEntry(record.order(), label.value(), effects);
       }
     }
-    if (record.labels().contains(LEASE_ENDED)) {
-      return new JournalEntry(record.order(), JournalEntry.ENDED, effects);
-    }
-    throw new IllegalArgumentException("nobody's record: " + record);
+    String id = record.labels().contains(LEASE_ENDED) ? JournalEntry.ENDED : JournalEntry.UNSIGNED;
+    return new JournalEntry(record.order(), id, effects);
   }
 
   static List<SeenRow> rows(List<Row> rows) {

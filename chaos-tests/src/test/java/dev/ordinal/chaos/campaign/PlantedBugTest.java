@@ -31,6 +31,7 @@ class PlantedBugTest {
         "chaos/campaign/replicas.diff",
         "chaos/system/conditions.diff",
         "chaos/system/journal.diff",
+        "chaos/system/placer.diff",
         "chaos/system/pools.diff",
         "simulation/mutants/consensus.diff",
         "simulation/mutants/lasting.diff",

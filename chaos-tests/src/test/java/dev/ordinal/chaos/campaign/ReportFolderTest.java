@@ -6,6 +6,7 @@ import dev.ordinal.chaos.fault.Fault;
 import dev.ordinal.chaos.fault.Faults;
 import dev.ordinal.chaos.history.ClientRole;
 import dev.ordinal.chaos.history.History;
+import dev.ordinal.chaos.history.PlacerHistory;
 import dev.ordinal.chaos.history.Range;
 import dev.ordinal.chaos.history.Reading;
 import dev.ordinal.chaos.history.RegisterJudge;
@@ -151,7 +152,8 @@ class ReportFolderTest {
         List.of(),
         List.of(),
         0,
-        Map.of(ofKilledScheduler.client(), ClientRole.KILLED_SCHEDULER));
+        Map.of(ofKilledScheduler.client(), ClientRole.KILLED_SCHEDULER),
+        PlacerHistory.NONE);
   }
 
   private static SeenOperation put(Span span) {

@@ -33,7 +33,8 @@ class GuaranteeTest {
           List.of(),
           List.of(),
           0,
-          Map.of(ON_MIRROR, ClientRole.PARTIAL_MIRROR));
+          Map.of(ON_MIRROR, ClientRole.PARTIAL_MIRROR),
+          PlacerHistory.NONE);
 
   @ParameterizedTest
   @CsvSource({

@@ -92,7 +92,8 @@ class PoolJudgeTest {
             List.of(),
             List.of(),
             0,
-            Map.of(view.span().client(), ClientRole.POOL_WATCH));
+            Map.of(view.span().client(), ClientRole.POOL_WATCH),
+            PlacerHistory.NONE);
     return Judges.judge(history).stream()
         .map(Anomaly::kind)
         .filter(kind -> kind != Kind.INVENTED)

@@ -353,7 +353,8 @@ final class Spoiler {
         sound.subscriptions().stream().map(each -> each.equals(one) ? other : each).toList(),
         sound.leases(),
         sound.begin(),
-        sound.roles());
+        sound.roles(),
+        sound.placer());
   }
 
   private History withOperations(List<SeenOperation> operations) {
@@ -363,7 +364,8 @@ final class Spoiler {
         sound.subscriptions(),
         sound.leases(),
         sound.begin(),
-        sound.roles());
+        sound.roles(),
+        sound.placer());
   }
 
   private History withJournal(List<JournalEntry> journal) {
@@ -373,6 +375,7 @@ final class Spoiler {
         sound.subscriptions(),
         sound.leases(),
         sound.begin(),
-        sound.roles());
+        sound.roles(),
+        sound.placer());
   }
 }

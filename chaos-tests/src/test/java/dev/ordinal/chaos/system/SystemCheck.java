@@ -15,7 +15,7 @@ public final class SystemCheck implements LongFunction<String> {
 
   /** The bugs that it must find. */
   static List<Mutant> mutants() {
-    return Stream.of("journal.diff", "conditions.diff", "pools.diff")
+    return Stream.of("journal.diff", "conditions.diff", "pools.diff", "placer.diff")
         .flatMap(file -> Mutants.read(SystemRun.class, file).stream())
         .toList();
   }

@@ -16,6 +16,7 @@ public final class MutantLoader extends ClassLoader {
       List.of(
           "dev.ordinal.consensus.",
           "dev.ordinal.journal.",
+          "dev.ordinal.placer.",
           "dev.ordinal.simulation.",
           "dev.ordinal.server.pools.",
           "dev.ordinal.chaos.");

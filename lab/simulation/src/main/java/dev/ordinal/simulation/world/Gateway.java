@@ -1,9 +1,12 @@
 package dev.ordinal.simulation.world;
 
+import dev.ordinal.consensus.core.Ballot;
 import dev.ordinal.consensus.core.Event;
+import dev.ordinal.consensus.core.ReplicaView;
 import dev.ordinal.consensus.entry.Payload;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How the clients of an {@link Application} reach the nodes, and how time passes for them. What
@@ -48,6 +51,13 @@ public final class Gateway {
   public boolean leads(int node) {
     Machine machine = clients.machine(node);
     return machine != null && machine.leads();
+  }
+
+  /** The ballot in which it believes to lead; null if it does not. */
+  public @Nullable Ballot leadingBallot(int node) {
+    Machine machine = clients.machine(node);
+    ReplicaView view = machine != null && machine.leads() ? machine.view() : null;
+    return view == null ? null : view.promised();
   }
 
   /**
