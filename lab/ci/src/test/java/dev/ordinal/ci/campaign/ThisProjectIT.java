@@ -123,6 +123,17 @@ class ThisProjectIT {
   }
 
   @Test
+  void thePlacerIsAnInputOfTheCampaignsThatRunIt() {
+    String placer = "placer/src/main/java/dev/ordinal/placer/Placer.java";
+
+    assertThat(campaigns.forms())
+        .filteredOn(form -> !form.isLong() && campaigns.inputsOf(form).contains(placer))
+        .extracting(Form::campaign)
+        .contains("benchmarks", "chaos", "go", "image", "manual", "store", "system", "upgrade")
+        .doesNotContain("simulation");
+  }
+
+  @Test
   void noTestImportsWhatItsCampaignIsSaidToDoWithout() {
     Map<String, String> sources = new HashMap<>();
     project.files().stream()
