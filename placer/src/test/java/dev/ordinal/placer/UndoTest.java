@@ -78,6 +78,19 @@ class UndoTest {
   }
 
   @Test
+  void aTaskThatHasEndedBeforeItsUndoIsNotPlacedAgain() {
+    long call = vanishWhilePlacing(task("task/web", "cpu=1"));
+    store.delete("task/web");
+    leader.pass(11_000);
+
+    leader.reconnect(caller);
+    leader.settle();
+
+    assertThat(caller.status(call)).isEqualTo(PLACED);
+    assertThat(store.rows("task/")).isEmpty();
+  }
+
+  @Test
   void aClientThatReturnsInTimeKeepsItsPlacement() {
     long call = vanishWhilePlacing(task("task/web", "cpu=1"));
     long placedAt = store.order();
