@@ -83,7 +83,7 @@ public final class JournalJudge {
       checkEnd(withoutPlacer(entry));
     } else if (commit != null) {
       check(entry, commit);
-    } else if (!StoreRows.make(entry) && !PlacerJudge.isInChargeOf(entry)) {
+    } else if (!StoreRows.make(entry) && !PlacerJudge.isInChargeOf(entry, history)) {
       add(Kind.INVENTED, "%s: nobody sent it".formatted(entry));
     }
     replay.apply(entry);

@@ -57,9 +57,10 @@ public final class PlacerJudge {
     return judge.anomalies;
   }
 
-  /** Whether {@code entry} is a transaction of the placer or its rival. */
-  static boolean isInChargeOf(JournalEntry entry) {
-    return (entry.id().equals(JournalEntry.UNSIGNED) || entry.id().equals(RIVAL))
+  /** Whether {@code entry} is by the placer or its rival. An undo may have changed nothing. */
+  static boolean isInChargeOf(JournalEntry entry, History history) {
+    boolean hasCalls = !history.placer().calls().isEmpty();
+    return (entry.id().equals(RIVAL) || (hasCalls && entry.id().equals(JournalEntry.UNSIGNED)))
         && entry.effects().stream().allMatch(PlacerJudge::isInChargeOf);
   }
 
