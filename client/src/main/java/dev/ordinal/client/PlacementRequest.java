@@ -120,8 +120,8 @@ public final class PlacementRequest {
    * Begins the row's key with a template, so that an agent can follow its machine's tasks. With
    * <code>run/{name}/</code>, the row of {@code task/web} on {@code node/n1} is {@code
    * run/n1/task/web}. The row holds the task's key as an {@linkplain Demand#exclusive(List)
-   * exclusive name}, so the task cannot be placed twice, and {@link Operation#deleteHolders} of that
-   * key ends it wherever it runs.
+   * exclusive name}, so the task cannot be placed twice, and {@link Operation#deleteHolders} of
+   * that key ends it wherever it runs.
    */
   public PlacementRequest under(String rowPrefixTemplate) {
     return with(next -> next.rowPrefix = rowPrefixTemplate);

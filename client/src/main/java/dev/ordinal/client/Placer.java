@@ -28,12 +28,13 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p><b>Threads.</b> Futures complete on the client's event loop, as those of {@link
  * OrdinalClient#commitAsync} do. Code that is chained to them may place further tasks, but must not
- * block. The functions of requests run on a thread of the placer, which also fails their futures
- * if they throw.
+ * block. The functions of requests run on a thread of the placer, which also fails their futures if
+ * they throw.
  *
  * <p><b>Rights.</b> It needs {@code allocate} on the machines, on other pools and names, and on the
- * fixed beginning of each template, and {@code write} on the rows of tasks and reservations. A
- * request with a function also needs {@code subscribe} on the machines.
+ * fixed beginning of each template, and {@code write} on the rows of tasks and reservations. The
+ * key of a task whose row is {@link PlacementRequest#under} a prefix counts as a name. A request
+ * with a function also needs {@code subscribe} on the machines.
  */
 public interface Placer extends AutoCloseable {
   /** The most calls that may be pending. */

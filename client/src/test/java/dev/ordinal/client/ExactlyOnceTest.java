@@ -33,9 +33,7 @@ class ExactlyOnceTest {
   @BeforeAll
   static void loadClasses() {
     try (ScriptedStore store = new ScriptedStore(new ModelJournal());
-        OrdinalClient client =
-            Patient.builder(List.of(store.address()))
-                .build()) {
+        OrdinalClient client = Patient.builder(List.of(store.address())).build()) {
       client.commit(put("a")).orThrow();
     }
   }
@@ -228,8 +226,7 @@ class ExactlyOnceTest {
   @Test
   void unaryCommitsAreRepeatedInTheSameWay() {
     first.follow(Script.first(Script.commitAndDrop(), Script.commitUndetermined()));
-    try (OrdinalClient client =
-        Patient.builder(List.of(first.address())).unary(true).build()) {
+    try (OrdinalClient client = Patient.builder(List.of(first.address())).unary(true).build()) {
       List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
       IntStream.range(0, 50).forEach(i -> outcomes.add(client.commitAsync(put("k" + i))));
       assertThat(outcomes).allSatisfy(each -> assertThat(each.join().isCommitted()).isTrue());

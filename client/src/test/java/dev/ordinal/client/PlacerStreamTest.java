@@ -127,7 +127,8 @@ class PlacerStreamTest {
     cancelled.cancel(false);
     var _ = placer.place(task("a"));
     assertThat(first.next())
-        .isEqualTo(PlaceFrame.newBuilder().addWithdrawals(Withdrawal.newBuilder().setId(1)).build());
+        .isEqualTo(
+            PlaceFrame.newBuilder().addWithdrawals(Withdrawal.newBuilder().setId(1)).build());
     first.answer(placed(1));
     PlaceFrame undo =
         PlaceFrame.newBuilder()
@@ -250,9 +251,10 @@ class PlacerStreamTest {
 
   @Test
   void pendingCallsAndFramesAreBounded() {
-    IntStream.range(0, Placer.PENDING_MAX).forEach(i -> {
-      var _ = placer.place(task("t" + i));
-    });
+    IntStream.range(0, Placer.PENDING_MAX)
+        .forEach(i -> {
+          var _ = placer.place(task("t" + i));
+        });
 
     assertFails(placer.place(task("more")), OrdinalException.Kind.OVERLOADED);
     assertThat(placer.pending()).isEqualTo(Placer.PENDING_MAX);

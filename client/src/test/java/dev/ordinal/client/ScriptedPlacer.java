@@ -16,7 +16,9 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** The placer's door on loopback. It hands each stream to the test, and says only what that says. */
+/**
+ * The placer's door on loopback. It hands each stream to the test, and says only what that says.
+ */
 final class ScriptedPlacer extends PlacerGrpc.PlacerImplBase implements AutoCloseable {
   private final Server server;
   private final BlockingQueue<Line> lines = new LinkedBlockingQueue<>();

@@ -23,8 +23,7 @@ import org.junit.jupiter.api.Test;
 class SilentReplicaIT {
   private final ModelJournal journal = new ModelJournal();
   private final ScriptedStore store = new ScriptedStore(journal);
-  private final OrdinalClient client =
-      Patient.builder(List.of(store.address())).build();
+  private final OrdinalClient client = Patient.builder(List.of(store.address())).build();
 
   @AfterEach
   void close() {

@@ -203,7 +203,9 @@ final class CallBook {
     }
   }
 
-  /** Fails and forgets the selected calls, with a failure that depends on whether they were sent. */
+  /**
+   * Fails and forgets the selected calls, with a failure that depends on whether they were sent.
+   */
   void fail(Predicate<PlacementCall> selected, RuntimeException ifUnsent, RuntimeException ifSent) {
     for (SentCall known : List.copyOf(sent.values())) {
       if (selected.test(known.call)) {

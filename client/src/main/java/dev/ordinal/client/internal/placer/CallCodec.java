@@ -23,6 +23,7 @@ import dev.ordinal.client.internal.wire.WireWriter;
 import dev.ordinal.proto.store.v1.Needs;
 import dev.ordinal.proto.store.v1.PlaceCall;
 import dev.ordinal.proto.store.v1.PlaceTask;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -47,6 +48,9 @@ final class CallCodec {
   /** The number of each list, the least recently used first. */
   private final SequencedMap<MachineList, Integer> lists = new LinkedHashMap<>(16, 0.75f, true);
 
+  /** The numbers in the present call, each of which must keep one meaning there. */
+  private final BitSet numbersInCall = new BitSet();
+
   /**
    * The message {@code PlaceCall}, which the caller must send.
    *
@@ -69,6 +73,7 @@ final class CallCodec {
 
   private ByteString write(SentCall sent, long nowNanos) {
     PlacementCall call = sent.call;
+    numbersInCall.clear();
     WireWriter out = new WireWriter();
     out.unsigned(PlaceCall.ID_FIELD_NUMBER, sent.id);
     List<Choice> choices = call.choices();
@@ -162,9 +167,13 @@ final class CallCodec {
       for (Key machine : machines.keys()) {
         out.key(KEYS_FIELD_NUMBER, machine);
       }
-      number = machines.keys().size() < REMEMBERED_KEYS_MIN ? null : remember(machines);
+      if (machines.keys().size() >= REMEMBERED_KEYS_MIN
+          && numbersInCall.cardinality() < LISTS_MAX) {
+        number = remember(machines);
+      }
     }
     if (number != null) {
+      numbersInCall.set(number);
       out.unsigned(NUMBER_FIELD_NUMBER, number);
     }
     out.end(begun);

@@ -237,7 +237,9 @@ final class CallSender implements PlaceStream.Events {
         call -> nowNanos - call.submittedNanos() >= timeoutNanos && call.nanosLeft(nowNanos) == 0,
         new OrdinalException(OrdinalException.Kind.UNAVAILABLE, reason),
         Answers.unknown(reason));
-    if (stream != null && stream.resentThrough() > 0 && !book.isUnanswered(stream.resentThrough())) {
+    if (stream != null
+        && stream.resentThrough() > 0
+        && !book.isUnanswered(stream.resentThrough())) {
       stream.cancel("it has announced a call that has ended");
       stream = null;
       wake();

@@ -94,7 +94,9 @@ final class Machines {
     return new Choice(allowed, preferred);
   }
 
-  /** The candidates that pass the task's filter and are named, if any are. None without a filter. */
+  /**
+   * The candidates that pass the task's filter and are named, if any are. None without a filter.
+   */
   static List<Key> allowedAmong(List<Key> candidates, Task task) {
     Predicate<Key> filter = task.filter();
     if (filter == null) {

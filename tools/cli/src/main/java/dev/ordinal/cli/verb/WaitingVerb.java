@@ -92,7 +92,14 @@ public final class WaitingVerb extends StoreVerb {
   private static Table table(List<WaitingCall> calls) {
     Table table =
         new Table(
-            "POSITION", "KEY", "TASKS", "PRIORITY", "CALLER", "WAITED", "LEFT", "RESERVED",
+            "POSITION",
+            "KEY",
+            "TASKS",
+            "PRIORITY",
+            "CALLER",
+            "WAITED",
+            "LEFT",
+            "RESERVED",
             "LACKS");
     for (WaitingCall call : calls) {
       table.row(
