@@ -4,8 +4,10 @@ import static dev.ordinal.client.admin.AccessRule.Right.SUBSCRIBE;
 import static dev.ordinal.client.admin.AccessRule.Right.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.cli.OrdinalMain;
+import dev.ordinal.client.Affinity;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.ConditionalTransaction;
 import dev.ordinal.client.Consistency;
@@ -17,12 +19,16 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Lease;
 import dev.ordinal.client.Lock;
+import dev.ordinal.client.MachineDemand;
 import dev.ordinal.client.Mirror;
 import dev.ordinal.client.Mode;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
+import dev.ordinal.client.PlacementRequest;
+import dev.ordinal.client.PlacementWait;
+import dev.ordinal.client.Placer;
 import dev.ordinal.client.PoolWatch;
 import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Snapshot;
@@ -80,6 +86,7 @@ class OnePrefixIT {
           TransactionView.class,
           Mirror.class,
           PoolWatch.class,
+          Placer.class,
           Subscription.class,
           Lease.class,
           Lock.class,
@@ -133,6 +140,12 @@ class OnePrefixIT {
         Files.writeString(
             folder.resolve("txn.json"),
             "{\"groups\": [{\"operations\": [{\"key\": \"app/v/t\", \"put\": \"1\"}]}]}");
+    Path machine =
+        Files.writeString(
+            folder.resolve("machine.json"),
+            """
+            {"groups": [{"operations": [{"key": "app/node/v", "createPool": {"cpu": 1}}]}]}\
+            """);
     OrderId before = store.administrator().snapshot().order();
     List<String> commands =
         List.of(
@@ -145,6 +158,9 @@ class OnePrefixIT {
             "pools app/",
             "pools app/ --allocations --rows=app/",
             "txn " + file,
+            "txn " + machine,
+            "place app/placed --size=cpu=1 --machines=app/node/ --under=app/run/{name}/",
+            "waiting app/",
             "watch app/ --count=0",
             "watch app/ --count=3 --after=" + before.value(),
             "journal --prefix=app/",
@@ -196,6 +212,7 @@ class OnePrefixIT {
       reads(client);
       transacts(client, calls);
       follows(client);
+      places(client);
       leases(client);
       locks(client);
       asksAboutTheStore(client);
@@ -298,6 +315,8 @@ class OnePrefixIT {
     view.operation(Operation.delete(Key.of("app/gone")));
     Key spare = Key.of("app/spare");
     view.createPool(spare, Amounts.NONE);
+    view.delete(spare);
+    view.createPool(spare, Amounts.NONE, Map.of("zone", "b"));
     view.resizePool(spare, Amounts.of("cpu", 1));
     view.labelPool(spare, Map.of("zone", "a"));
     view.unlabelPool(spare, "zone");
@@ -332,8 +351,7 @@ class OnePrefixIT {
       assertThat(event.join()).isNotNull();
     }
     try (PoolWatch watch = client.watchPools(PREFIXES);
-        PoolWatch delayed = client.watchPools(PREFIXES, Duration.ofSeconds(1));
-        var _ = client.placer(PREFIXES)) {
+        PoolWatch delayed = client.watchPools(PREFIXES, Duration.ofSeconds(1))) {
       assertThat(watch.awaitOrder(written).join().order().isBefore(written)).isFalse();
       assertThat(delayed.awaitCurrent().join().pools()).isEqualTo(watch.view().pools());
       assertThat(watch.peek().pools()).isEqualTo(watch.view().pools());
@@ -355,6 +373,29 @@ class OnePrefixIT {
       assertThat(client.queryOutcome(id)).isPresent();
       assertThat(client.queryEvaluation(id)).isPresent();
       assertThat(client.queryOutcomeAsync(id).join()).isPresent();
+    }
+  }
+
+  private static void places(OrdinalClient client) {
+    Amounts size = Amounts.of("cpu", 1);
+    Key first = Key.of("app/first");
+    client.commit(Transaction.blind().createPool(Key.of("app/node/1"), size).build()).orThrow();
+    try (Placer placer = client.placer(List.of(Key.of("app/node/")))) {
+      PlacementRequest task = PlacementRequest.of(first, VALUE, size);
+      assertThat(placer.place(task.where(_ -> true)).join().isPlaced()).isTrue();
+      assertThat(placer.place(task, PlacementWait.NONE).join().exists()).isTrue();
+      assertThat(placer.placeGang(List.of(task), PlacementWait.NONE).join().exists()).isTrue();
+      PlacementRequest second =
+          PlacementRequest.of(Key.of("app/second"), VALUE, size)
+              .alsoOnMachine(MachineDemand.names("app/port/{name}"))
+              .under("app/run/{name}/");
+      PlacementWait wait = PlacementWait.upTo(LONG).reserving(Key.of("app/reserved/"));
+      var waiting = placer.placeGang(List.of(second), Affinity.sameMachine(), wait);
+      await().until(() -> client.snapshot().get(Key.of("app/reserved/app/second")).isPresent());
+      assertThat(client.admin().waitingCalls(PREFIXES.getFirst(), 1).total()).isOne();
+      assertThat(placer.pending()).isOne();
+      client.commit(Transaction.blind().delete(first).build()).orThrow();
+      assertThat(waiting.join().isPlaced()).isTrue();
     }
   }
 
