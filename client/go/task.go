@@ -42,7 +42,7 @@ type Task struct {
 	// ValueTemplate gives the value, in place of Value.
 	ValueTemplate string
 	// Writes has guards that must hold, and writes that commit with the placement.
-	// A waiting call ends when a guard on a key fails.
+	// A waiting call ends when a guard fails.
 	Writes *Writes
 	// Lifetime is [WithLease] or [WithTTL]. Without it, the row is permanent.
 	Lifetime PutOption

@@ -145,10 +145,11 @@ func (PlaceAnswer_Status) EnumDescriptor() ([]byte, []int) {
 	return file_ordinal_store_v1_placement_proto_rawDescGZIP(), []int{9, 0}
 }
 
-// A batch of calls and withdrawals, of at most 16 MiB. The placer reads its fields in their order.
+// A batch of calls and withdrawals. The placer reads its fields in their order. The stream ends if a frame has over 16 MiB,
+// 131072 calls, tasks, demands, guards and operations, or 524288 keys of pools.
 type PlaceFrame struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Only in the first frame.
+	// Only in the first frame, which may have calls too.
 	Opening *Opening `protobuf:"bytes,1,opt,name=opening,proto3" json:"opening,omitempty"`
 	// Their IDs ascend within a stream. A waiting call that is sent again gets the new `Needs` of its tasks, and keeps all else.
 	// Repeating a call that was answered has no effect.
@@ -446,7 +447,7 @@ type PlaceTask struct {
 	//	*PlaceTask_TtlMillis
 	Tenure isPlaceTask_Tenure `protobuf_oneof:"tenure"`
 	Needs  *Needs             `protobuf:"bytes,7,opt,name=needs,proto3" json:"needs,omitempty"`
-	// Guards that must hold, and writes that commit with the placement. A waiting call ends when a guard on a key fails.
+	// Guards that must hold, and writes that commit with the placement. A waiting call ends when a guard fails.
 	Writes *Alternative `protobuf:"bytes,8,opt,name=writes,proto3" json:"writes,omitempty"`
 	// At most 64 machines to try first, in this order. The strategy chooses among the others.
 	Preferred     [][]byte `protobuf:"bytes,9,rep,name=preferred,proto3" json:"preferred,omitempty"`
@@ -1116,7 +1117,7 @@ type WaitingCall struct {
 	Priority *int32 `protobuf:"zigzag32,3,opt,name=priority,proto3,oneof" json:"priority,omitempty"`
 	// Its place among all waiting calls, from 1.
 	Position *uint64 `protobuf:"varint,4,opt,name=position,proto3,oneof" json:"position,omitempty"`
-	// The caller's identity; empty: none.
+	// The caller's identity; empty: none, or only administrators and that caller may see it.
 	Caller *string `protobuf:"bytes,5,opt,name=caller,proto3,oneof" json:"caller,omitempty"`
 	// How long it has waited at this leader.
 	WaitedMillis *uint64 `protobuf:"varint,6,opt,name=waited_millis,json=waitedMillis,proto3,oneof" json:"waited_millis,omitempty"`

@@ -242,7 +242,8 @@ type Effect struct {
 	// of its allocations, and the word `closed` if it is: `cpu=500/4000 memory=0/8192 allocations=1 closed`. A dimension
 	// whose use exceeds its capacity appears as full. Its true capacity follows the
 	// number of allocations: `gpu=4/4 allocations=4 capacity:gpu:2 closed`. The part of the use that is a reservation comes next:
-	// `gpu=6/6 allocations=2 capacity:gpu:4 reserved:gpu:4`. An exclusive name is `allocations=1 exclusive closed`.
+	// `gpu=6/6 allocations=2 capacity:gpu:4 reserved:gpu:4`. Each label follows as `label:NAME:VALUE`. An exclusive name is
+	// `allocations=1 exclusive closed`.
 	IsPool        *bool `protobuf:"varint,10,opt,name=is_pool,json=isPool,proto3,oneof" json:"is_pool,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

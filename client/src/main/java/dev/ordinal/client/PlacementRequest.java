@@ -134,7 +134,7 @@ public final class PlacementRequest {
 
   /**
    * Places the task only if {@code guard} holds then, for example if its job still exists. A
-   * waiting call ends as soon as a guard on a key fails.
+   * waiting call ends when a guard fails.
    */
   public PlacementRequest require(Guard guard) {
     return with(next -> next.guards = plus(next.guards, guard));

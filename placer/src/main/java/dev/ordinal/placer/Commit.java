@@ -71,9 +71,7 @@ public final class Commit {
     };
   }
 
-  /** Returns whether the store was busy. */
-  boolean handle() {
+  void handle() {
     handler.accept(Objects.requireNonNull(result));
-    return result instanceof Busy;
   }
 }

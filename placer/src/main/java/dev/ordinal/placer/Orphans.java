@@ -25,6 +25,7 @@ final class Orphans {
   /** So long may a client take to return for a placement that it has not heard of. */
   private static final long GRACE_MILLIS = 10_000;
 
+  private static final long BUSY_MILLIS = 100;
   private static final int UNDOS_PER_ROUND = 256;
 
   private final Calls calls;
@@ -117,7 +118,9 @@ final class Orphans {
 
   private void undone(Orphan orphan, Commit.Result result) {
     long id = orphan.placed.id();
-    if (!(result instanceof Commit.Busy)) {
+    if (result instanceof Commit.Busy) {
+      add(orphan.client, orphan.placed, now + BUSY_MILLIS);
+    } else {
       orphans.remove(new Id(orphan.client.name(), id), orphan);
       calls.send(
           orphan.client,

@@ -117,7 +117,7 @@ public final class Placer {
     if (earlier != null) {
       close(earlier.client);
     }
-    Recall recall = new Recall(known.id(), from.answeredThrough, from.resentThrough, recordsAfter);
+    Recall recall = new Recall(known, from.answeredThrough, from.resentThrough, recordsAfter);
     Visit stream = new Visit(new Client(known, credentials, prefixes), recall);
     streams.put(known, stream);
     if (!recall.isRead()) {
@@ -166,8 +166,11 @@ public final class Placer {
       calls.end(known, answer);
     } else if (answer.id() > stream.lastId || answer.id() <= 0) {
       stream.lastId = Math.max(stream.lastId, answer.id());
-      boolean _ = stream.recall.arrives(answer.id());
-      calls.send(client, answer);
+      boolean isInDoubt =
+          stream.recall.arrives(answer.id()) && stream.recall.mayHavePlaced(answer.id());
+      String why =
+          "the call may have been placed before it was sent again, but now " + answer.text();
+      calls.send(client, isInDoubt ? Answer.of(answer.id(), Answer.Status.UNKNOWN, why) : answer);
     }
   }
 
@@ -194,7 +197,7 @@ public final class Placer {
     if (!client.isClosed()) {
       client.close();
       recalling.remove(streams.remove(client.name()));
-      List.copyOf(client.calls()).forEach(call -> calls.end(call, Answer.withdrawn(call.id())));
+      List.copyOf(client.calls()).forEach(calls::abandon);
     }
   }
 

@@ -7,6 +7,7 @@ import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.retention.NotRetained;
 import dev.ordinal.journal.transaction.Label;
 import dev.ordinal.placer.queue.Answer;
+import dev.ordinal.placer.queue.Client;
 import dev.ordinal.placer.request.Request;
 import dev.ordinal.placer.request.Task;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ final class Recall {
   /** A client has far fewer records without an answer, unless it pretends. */
   private static final int RECORDS_MAX = 4_096;
 
-  private final long client;
+  private final Client.Name client;
   private final long answeredThrough;
   private final long resentThrough;
   private final LongFunction<List<JournalRecord>> recordsAfter;
@@ -41,7 +42,7 @@ final class Recall {
 
   /** The numbers are those of {@code Opening} in placement.proto. */
   Recall(
-      long client,
+      Client.Name client,
       long answeredThrough,
       long resentThrough,
       LongFunction<List<JournalRecord>> recordsAfter) {
@@ -87,18 +88,28 @@ final class Recall {
 
   private void note(JournalRecord record) {
     readThrough = record.order();
+
     if (record.effects().isEmpty()) {
       // An undo that found no rows came after its tasks had ended. They must not run again.
       return;
     }
+    if (!record.origin().stamp().caller().equals(client.identity())) {
+      return; // Anybody can write such a label.
+    }
     for (Label label : record.labels()) {
       boolean undoes = label.name().equals(Receipt.UNDOES);
       List<long[]> runs =
-          undoes || label.name().equals(Receipt.PLACES) ? Receipt.runsIn(label, client) : List.of();
+          undoes || label.name().equals(Receipt.PLACES)
+              ? Receipt.runsIn(label, client.id())
+              : List.of();
       if (!runs.isEmpty()) {
         entries.add(new Entry(record.order(), undoes, runs));
       }
     }
+  }
+
+  boolean mayHavePlaced(long call) {
+    return isLost || entries.stream().anyMatch(entry -> entry.isFor(call));
   }
 
   /** The answer that a call has earned; null if it has had no effect. */

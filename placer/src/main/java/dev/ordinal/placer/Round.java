@@ -39,6 +39,7 @@ final class Round {
   private final Orphans orphans;
   private final List<Commit> commits = new ArrayList<>();
   private boolean hasHeld = true;
+  private boolean wasBusy;
 
   /** Items that share a transaction. */
   private static final class Batch<T> {
@@ -94,12 +95,9 @@ final class Round {
     return commits.stream().allMatch(commit -> commit.isResolvedAt(order));
   }
 
-  /** Acts on all results. Returns whether the store was busy. */
+  /** Acts on all results. Returns whether the next round should wait for a busy store. */
   boolean end(Planner planner) {
-    boolean wasBusy = false;
-    for (Commit commit : commits) {
-      wasBusy |= commit.handle();
-    }
+    commits.forEach(Commit::handle);
     planner.expire(plan, hasHeld);
     return wasBusy;
   }
@@ -130,6 +128,7 @@ final class Round {
   }
 
   private void reclaimed(List<Plan.Reclaim> changes, Commit.Result result) {
+    wasBusy |= result instanceof Commit.Busy;
     for (int i = 0; i < changes.size(); i++) {
       GroupOutcome outcome = outcomeOf(result, i);
       if (!(outcome instanceof GroupOutcome.Accepted)) {
@@ -184,7 +183,9 @@ final class Round {
       if (outcome instanceof GroupOutcome.Rejected(Refusal refusal)) {
         refused(placing, refusal, placings.size() > 1);
       } else if (!(result instanceof Commit.Rejected(Answer.Status status, String text))) {
-        calls.postponed(call, result instanceof Commit.Busy(String why) ? why : result.toString());
+        wasBusy |=
+            calls.postponed(
+                call, result instanceof Commit.Busy(String why) ? why : result.toString());
       } else if (placings.size() > 1) {
         calls.isolate(call);
       } else {

@@ -118,6 +118,27 @@ class CallTest {
   }
 
   @Test
+  void aCallThatTheStoreKeepsPostponingLeavesTheCapacityToOthers() {
+    store.createPool("node/only", "slot=1");
+    caller.place(task("task/stuck", "slot=1").waiting());
+    Caller other = leader.connect("other");
+    long later = other.place(task("task/later", "slot=1").waiting());
+
+    for (int round = 0; round < 20 && other.status(later) == null; round++) {
+      for (Commit commit : leader.plan()) {
+        if (commit.transaction().toString().contains("task/stuck")) {
+          commit.resolve(new Commit.Busy("its share is used up"));
+        } else {
+          leader.submit(List.of(commit));
+        }
+      }
+      store.tick(10);
+    }
+
+    assertThat(other.status(later)).isEqualTo(PLACED);
+  }
+
+  @Test
   void aRivalThatKeepsWinningDoesNotEndACall() {
     store.createMachines(50, "cpu=1 rack=1");
     long call = caller.place(task("task/web", "rack=1"));

@@ -62,6 +62,24 @@ class FailoverTest {
   }
 
   @Test
+  void aReservationOutlastsABrokenStreamWithoutAGap() {
+    store.allocate("task/old", "cpu=4", "node/a");
+    long call = caller.place(task("task/large", "cpu=8").reserving());
+    leader.settle();
+    long reservedAt = store.order();
+
+    caller.vanish();
+    leader.pass(1_000);
+    leader.reconnect(caller);
+    leader.pass(5_000);
+
+    assertThat(store.order()).isEqualTo(reservedAt);
+    store.delete("task/old");
+    leader.settle();
+    assertThat(caller.status(call)).isEqualTo(PLACED);
+  }
+
+  @Test
   void aRowOfAnotherSchedulerIsNotMistakenForTheCallsOwn() {
     long lost = caller.place(task("task/lost", "cpu=1"));
     long won = caller.place(task("task/won", "cpu=1"));

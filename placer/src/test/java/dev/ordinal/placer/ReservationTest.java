@@ -84,13 +84,15 @@ class ReservationTest {
   @Test
   void itMovesToAnotherDeviceOfItsOnlyMachine() {
     store.createPool("node/only", "cpu=8");
-    assertLeavesTheServiceFor(task("task/large", "cpu=1").also("cpu=8", 1, List.of("device/{name}/")));
+    assertLeavesTheServiceFor(
+        task("task/large", "cpu=1").also("cpu=8", 1, List.of("device/{name}/")));
   }
 
   @Test
   void itMovesToAnotherCandidateOfASharedDemand() {
     store.createPool("node/only", "cpu=8");
-    assertLeavesTheServiceFor(task("task/large", "cpu=1").also("cpu=8", 1, List.of("device/only/0", "device/only/1")));
+    assertLeavesTheServiceFor(
+        task("task/large", "cpu=1").also("cpu=8", 1, List.of("device/only/0", "device/only/1")));
   }
 
   private void assertLeavesTheServiceFor(Wish wish) {

@@ -9,6 +9,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.placer.queue.Figures;
+import dev.ordinal.placer.request.Affinity;
+import dev.ordinal.placer.request.Request;
+import dev.ordinal.placer.request.Task;
+import dev.ordinal.placer.request.Wait;
 import dev.ordinal.placer.rig.Caller;
 import dev.ordinal.placer.rig.Leader;
 import dev.ordinal.placer.rig.Store;
@@ -153,6 +157,25 @@ class ScaleTest {
     leader.settle();
 
     assertThat(store.rows("task/")).hasSize(150);
+  }
+
+  @Test
+  void aGangWhoseIndexesWouldExceedTheMemoryHarmsNoOtherCall() {
+    store.createMachines(200, "cpu=1");
+    store.allocate("old", "cpu=1", "node/0");
+    Leader leader = new Leader(store, 1, BYTES_MAX);
+    Caller caller = leader.connect("");
+    long waiting = caller.place(task("task/waits", "cpu=1").on(List.of("node/0")).waiting());
+    List<Task> tasks =
+        IntStream.range(0, 150)
+            .mapToObj(i -> task("task/" + i, "cpu=1").matching("!label" + i).asTask())
+            .toList();
+    long gang = caller.place(new Request(tasks, Affinity.NONE, Wait.NONE, 0));
+
+    leader.pass(2_000);
+
+    assertThat(caller.status(gang)).isEqualTo(OVERLOADED);
+    assertThat(caller.status(waiting)).isNull();
   }
 
   @Test

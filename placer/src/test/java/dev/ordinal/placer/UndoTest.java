@@ -124,7 +124,7 @@ class UndoTest {
     leader.submit(reservation);
     leader.settle();
     store.delete("task/old");
-    leader.settle();
+    leader.pass(2_000);
 
     assertThat(store.rows("")).containsOnlyKeys("node/a");
     assertThat(leader.placer.isIdle()).isTrue();

@@ -6,6 +6,8 @@ import dev.ordinal.placer.request.Ask;
 import dev.ordinal.placer.request.Needs;
 import dev.ordinal.placer.request.Task;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -61,6 +63,11 @@ public final class Fitting {
 
   public Fleet fleet() {
     return pools.fleet(gang.prefixes());
+  }
+
+  /** What a search for it may have to build. */
+  public long bytesOfIndexes() {
+    return fleet().bytesOfIndexes(gang);
   }
 
   /** The index in which a gain may help tasks with these needs. */
@@ -151,6 +158,14 @@ public final class Fitting {
     if (fleet().index(spec).size() == 0) {
       String labelled = spec.label().isEmpty() ? "" : " that has the label " + spec.label();
       return "%s, but there is no machine%s%s".formatted(need, needs.eligible(), labelled);
+    }
+    for (int i = 0; i < spec.dimensions().size(); i++) {
+      long[] any = new long[spec.width()];
+      Arrays.fill(any, -1);
+      any[1 + i] = 1;
+      if (fleet().index(spec).first(any, null, Collections.emptySet(), _ -> true) == null) {
+        return "%s, but no machine%s has any %s".formatted(need, needs.eligible(), spec.dimensions().get(i));
+      }
     }
     return "%s, but no machine%s has that capacity".formatted(need, needs.eligible());
   }

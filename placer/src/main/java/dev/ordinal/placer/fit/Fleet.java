@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** The machines under some prefixes, and their indexes. */
 public final class Fleet {
   private static final int TURNED_MAX = 64;
+  private static final long STEM_BYTES = 160;
 
   /** Whether it was needed since the last sweep. */
   boolean isUsed = true;
@@ -58,7 +59,7 @@ public final class Fleet {
 
   /** The estimated heap size, without the indexes. */
   long bytes() {
-    return 512 + machines.size() * (192 + 160L * stems.size());
+    return 512 + machines.size() * (192 + STEM_BYTES * stems.size());
   }
 
   /** Follows a pool that is new, gone, or may have other labels. */
@@ -129,6 +130,23 @@ public final class Fleet {
     stems.values().forEach(under -> under.over(key).forEach(found::addAll));
   }
 
+  /** No less than the indexes for what is free take, if none of them exists yet. */
+  long bytesOfIndexes(Gang gang) {
+    List<IndexSpec> specs =
+        gang.kinds().stream()
+            .map(needs -> IndexSpec.of(needs, View.FREE, gang.affinity()))
+            .distinct()
+            .toList();
+    long bytes =
+        STEM_BYTES * machines.size() * specs.stream().flatMap(IndexSpec::stems).distinct().count();
+    for (IndexSpec spec : specs) {
+      Set<Key> keys = spec.eligible().keys();
+      bytes +=
+          spec.nodeBytes() * Math.min(machines.size(), keys == null ? Long.MAX_VALUE : keys.size());
+    }
+    return bytes;
+  }
+
   boolean hasIndex(IndexSpec spec) {
     return indexes.containsKey(spec);
   }
@@ -156,7 +174,7 @@ public final class Fleet {
   /** Includes all eligible machines. */
   private Stream<Machine> candidates(Eligible eligible) {
     Set<Key> keys = eligible.keys();
-    if (keys != null) {
+    if (keys != null && keys.size() < machines.size()) {
       return keys.stream().flatMap(key -> Stream.ofNullable(machines.get(key)));
     }
     return eligible.selector().terms().stream()

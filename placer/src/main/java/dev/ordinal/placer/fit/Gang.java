@@ -34,6 +34,11 @@ public record Gang(List<Key> prefixes, List<Needs> tasks, Affinity affinity) {
     return kinds().stream().flatMap(Needs::templates).anyMatch(each -> !each.labels().isEmpty());
   }
 
+  /** Whether its tasks are equal, and take nothing under their machines. One index serves them. */
+  public boolean isPlain() {
+    return kinds().size() == 1 && tasks.getFirst().local().isEmpty();
+  }
+
   /** Whether a demand for amounts may be met by other pools than those that it has chosen. */
   public boolean hasChoice() {
     return kinds().stream().flatMap(Needs::asks).anyMatch(Ask::hasChoice);

@@ -48,6 +48,11 @@ record IndexSpec(
     return 1 + dimensions.size() + gauges.size();
   }
 
+  /** The estimated heap size of one machine's entry. */
+  long nodeBytes() {
+    return 160 + 16L * width();
+  }
+
   /** The stems of the templates of its gauges. */
   Stream<Template> stems() {
     return gauges.stream()

@@ -16,13 +16,11 @@ public final class Machine implements Template.Subject {
 
   private final PoolLabels labels;
   private final int prefixLength;
-  
 
   Machine(Stock stock, int prefixLength) {
     this.stock = stock;
     this.labels = stock.labels();
     this.prefixLength = prefixLength;
-    
   }
 
   @Override
@@ -52,6 +50,6 @@ public final class Machine implements Template.Subject {
   }
 
   boolean hasTurnedOverSince(long time) {
- return stock.hasTurnedOverSince(time);
+    return stock.hasTurnedOverSince(time);
   }
 }

@@ -65,7 +65,7 @@ public final class MachineIndex {
       nodes.put(machine, node);
       machine.nodes.add(node);
       node.touch();
-      pools.count(nodeBytes());
+      pools.count(spec.nodeBytes());
     }
   }
 
@@ -74,16 +74,12 @@ public final class MachineIndex {
     nodes.remove(node.machine);
     node.isRemoved = true;
     node.touch();
-    pools.count(-nodeBytes());
+    pools.count(-spec.nodeBytes());
   }
 
   void discard() {
     nodes.forEach((machine, node) -> machine.nodes.remove(node));
-    pools.count(-Pools.INDEX_BYTES - nodes.size() * nodeBytes());
-  }
-
-  private long nodeBytes() {
-    return 160 + 16L * spec.width();
+    pools.count(-Pools.INDEX_BYTES - nodes.size() * spec.nodeBytes());
   }
 
   void markStale(Node node) {

@@ -20,8 +20,8 @@ public record Sight(
 
   /** The same with other candidates first. */
   public Sight keeping(Predicate<Key> first) {
- return new Sight(view, first, lifts, isClaimed);
- }
+    return new Sight(view, first, lifts, isClaimed);
+  }
 
   boolean isOfPresent() {
     return view == View.FREE || view == View.UNRESERVED;

@@ -113,7 +113,8 @@ final class Attempt {
     Sight sight =
         reservations.sight(
             View.RESERVABLE, call, plan, other -> Call.ORDER.compare(other, call) > 0);
-    Fit fit = claim != null && call.stall.wantsMove ? move(claim, sight, isClaimed, needsMachines) : null;
+    Fit fit =
+        claim != null && call.stall.wantsMove ? move(claim, sight, isClaimed, needsMachines) : null;
     call.stall.wantsMove = false;
     if (fit == null) {
       fit = needsMachines ? withMachines(sight, isClaimed) : fitting.find(sight, isClaimed, null);
@@ -134,21 +135,27 @@ final class Attempt {
   }
 
   /** Other machines, or else other devices or shared pools, that do better; null if none do. */
-  private @Nullable Fit move(Claim claim, Sight sight, Predicate<Ask<Key>> isClaimed, boolean needsMachines) {
+  private @Nullable Fit move(
+      Claim claim, Sight sight, Predicate<Ask<Key>> isClaimed, boolean needsMachines) {
     List<Key> lacking = claim.keys().stream().filter(key -> pools.shortfall(key) > 0).toList();
-    Predicate<Key> isBetter = key -> !sight.keeps().test(key) && pools.hasTurnedOverSince(key, call.stall.gainedAt());
+    Predicate<Key> isBetter =
+        key -> !sight.keeps().test(key) && pools.hasTurnedOverSince(key, call.stall.gainedAt());
     Set<Machine> stalled = stalled();
-    if (!stalled.isEmpty() && fitting.find(sight, isClaimed, instead(stalled)) instanceof Fit.Found moved) {
-      call.stall.moveFrom(Stream.concat(lacking.stream(), stalled.stream().map(Machine::key)).toList());
+    if (!stalled.isEmpty()
+        && fitting.find(sight, isClaimed, instead(stalled)) instanceof Fit.Found moved) {
+      call.stall.moveFrom(
+          Stream.concat(lacking.stream(), stalled.stream().map(Machine::key)).toList());
       return moved;
     }
     Where same = needsMachines ? new Where(this::own, null) : null;
     if (lacking.isEmpty()) {
- return null;
- }
+      return null;
+    }
     for (Predicate<Key> first : List.of(isBetter.and(key -> !call.stall.hasLeft(key)), isBetter)) {
-      Sight swapping = sight.keeping(first.or(key -> sight.keeps().test(key) && !lacking.contains(key)));
-      if (fitting.find(swapping, isClaimed, same) instanceof Fit.Found swapped && takesAny(swapped, first)) {
+      Sight swapping =
+          sight.keeping(first.or(key -> sight.keeps().test(key) && !lacking.contains(key)));
+      if (fitting.find(swapping, isClaimed, same) instanceof Fit.Found swapped
+          && takesAny(swapped, first)) {
         call.stall.moveFrom(lacking);
         return swapped;
       }
@@ -157,7 +164,8 @@ final class Attempt {
   }
 
   private boolean takesAny(Fit.Found fit, Predicate<Key> wanted) {
-    return IntStream.range(0, gang.size()).anyMatch(task -> fit.picks(task).stream().map(Pick::key).anyMatch(wanted));
+    return IntStream.range(0, gang.size())
+        .anyMatch(task -> fit.picks(task).stream().map(Pick::key).anyMatch(wanted));
   }
 
   private Fit withMachines(Sight sight, Predicate<Ask<Key>> isClaimed) {

@@ -4,14 +4,21 @@ import dev.ordinal.journal.outcome.Refusal;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.Value;
 import dev.ordinal.placer.fit.Pools;
+import dev.ordinal.placer.request.Needs;
 import dev.ordinal.placer.request.Request;
+import dev.ordinal.placer.request.Task;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +31,11 @@ public final class Calls {
   private static final int REFUSALS_MAX = 32;
 
   /** After its deadline, a call is sent to a busy store this often. */
-  private static final int POSTPONEMENTS_MAX = 1_000;
+  private static final int POSTPONEMENTS_MAX = 100;
+
+  private static final int PAUSES_MAX = 8;
+  private static final long REST_MILLIS = 100;
+  private static final long RETURN_MILLIS = 2_000;
 
   private static final int UNTRIED_MAX = 8_192;
   private static final int TURNS_PER_SLOT_BITS = 20;
@@ -48,8 +59,17 @@ public final class Calls {
 
   private final List<Call> ending = new ArrayList<>();
   private final Set<Client> notified = new LinkedHashSet<>();
+  private final Deque<Resting> resting = new ArrayDeque<>();
+
+  /** By their marks, the calls of ended streams that keep their reservations. */
+  private final SequencedMap<Value, Resting> abandoned = new LinkedHashMap<>();
+
+  private @Nullable Needs lastNeeds;
+  private long arrivingBytes;
   private long lastTurn;
   private long now;
+
+  private record Resting(Call call, long until) {}
 
   Calls(Pools pools, Leases leases, long bytesMax) {
     this.pools = pools;
@@ -78,14 +98,80 @@ public final class Calls {
     }
     client.calls.put(id, call);
     if (isResent) {
-      reservations.read(call, now);
+      inherit(call);
     }
+    countNeeds(request);
     arriving.add(call);
+  }
+
+  /**
+   * Takes over the reservation of the same call on an earlier stream, or under an earlier leader.
+   */
+  private void inherit(Call call) {
+    Resting earlier = abandoned.remove(call.mark());
+    if (earlier != null && earlier.call.client.name().equals(call.client.name())) {
+      reservations.set(earlier.call, null);
+    }
+    if (earlier != null) {
+      ending.add(earlier.call);
+    }
+    reservations.read(call, now);
+  }
+
+  /** Most calls share their needs with the one before. */
+  private void countNeeds(Request request) {
+    for (Task task : request.tasks()) {
+      arrivingBytes += task.needs() == lastNeeds ? 0 : task.needs().bytes();
+      lastNeeds = task.needs();
+    }
+  }
+
+  /** Its stream has ended. Its reservation stays a little longer, in case its client returns. */
+  public void abandon(Call call) {
+    if (call.answer != null
+        || call.isBeingPlaced
+        || call.claim == null
+        || abandoned.containsKey(call.mark())) {
+      end(call, Answer.withdrawn(call.id));
+    } else {
+      call.answer = Answer.withdrawn(call.id);
+      lines.leave(call);
+      abandoned.put(call.mark(), new Resting(call, now + RETURN_MILLIS));
+    }
+  }
+
+  /** Lets the calls go on whose rest is over. */
+  void wakeResting() {
+    while (!resting.isEmpty() && resting.getFirst().until <= now) {
+      arriving.add(resting.removeFirst().call);
+    }
+    while (!abandoned.isEmpty() && abandoned.firstEntry().getValue().until <= now) {
+      ending.add(abandoned.pollFirstEntry().getValue().call);
+    }
+  }
+
+  /** When the next rest is over. */
+  long nextWakeAt() {
+    return Math.min(
+        resting.isEmpty() ? Long.MAX_VALUE : resting.getFirst().until,
+        abandoned.isEmpty() ? Long.MAX_VALUE : abandoned.firstEntry().getValue().until);
+  }
+
+  /** When the next rest or wait is over. A call that is in no line cannot expire. */
+  long nextDueAt() {
+    return Math.min(
+        nextWakeAt(),
+        byDeadline.stream()
+            .filter(call -> call.line != null)
+            .mapToLong(call -> call.deadline)
+            .findFirst()
+            .orElse(Long.MAX_VALUE));
   }
 
   /** Gives a call other needs. */
   public void change(Call call, Request newer) {
     call.request = call.request.withNeedsOf(newer);
+    countNeeds(newer);
     if (call.line != null) {
       postpone(call);
     }
@@ -164,6 +250,7 @@ public final class Calls {
       }
     }
     arriving.clear();
+    arrivingBytes = 0;
   }
 
   private void begin(Call call) {
@@ -197,6 +284,10 @@ public final class Calls {
     byDeadline.add(call);
     boolean hasMemory = budget.beginWait(call);
     Answer verdict = Watches.verdict(call, this::read);
+    if (call.line != null) {
+      // The budget counts the needs once for the line, so its calls must not keep copies.
+      call.request = call.request.withNeeds(call.line.gang().tasks());
+    }
     if (verdict != null || (!hasMemory && call.deadline > now)) {
       end(call, verdict == null ? budget.refusal(call.id) : verdict);
       return false;
@@ -266,13 +357,20 @@ public final class Calls {
     }
   }
 
-  /** The store could not take its placement now. */
-  public void postponed(Call call, String why) {
+  /**
+   * The store could not take its placement now. Returns whether all calls should pause, so that it
+   * keeps its turn. If that does not help, the cause is probably its own, and it steps aside.
+   */
+  public boolean postponed(Call call, String why) {
     if (++call.postponements > POSTPONEMENTS_MAX && call.deadline <= now) {
       failed(call, Answer.of(call.id, Answer.Status.OVERLOADED, why));
+    } else if (call.postponements > PAUSES_MAX && call.answer == null) {
+      call.isBeingPlaced = false;
+      resting.addLast(new Resting(call, now + REST_MILLIS));
     } else {
       retry(call);
     }
+    return call.postponements <= PAUSES_MAX;
   }
 
   /** It is tried again, in a transaction of its own. */
@@ -303,7 +401,7 @@ public final class Calls {
 
   /** Whether many calls have not been tried yet. */
   public boolean isBehind() {
-    return arriving.size() + fresh.size() > UNTRIED_MAX;
+    return arriving.size() + fresh.size() > UNTRIED_MAX || arrivingBytes > budget.eighth();
   }
 
   /** Whether a round would have something to do. */

@@ -14,7 +14,10 @@ import dev.ordinal.placer.request.Ask;
 import dev.ordinal.placer.request.Needs;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
@@ -78,6 +81,7 @@ public final class Planner {
   /** Call it only when the last plan's outcomes have been reported, and its records observed. */
   public Plan plan() {
     calls.checkWatches();
+    calls.wakeResting();
     calls.joinLines();
     pools.loadPage();
     lines.checkLoading();
@@ -111,6 +115,11 @@ public final class Planner {
   private void attempt(Call call, Line line, Plan plan) {
     if (plan.hasKeyOf(call)) {
       calls.postpone(call);
+      return;
+    }
+    if (!line.gang().isPlain()
+        && new Fitting(pools, line.gang()).bytesOfIndexes() > 2 * calls.budget.eighth()) {
+      refuse(line);
       return;
     }
     Attempt attempt = new Attempt(pools, reservations, plan, call, line.gang());
@@ -261,7 +270,11 @@ public final class Planner {
   private void checkStall(Call call, long now) {
     if (call.line != null
         && call.stall.isDue(now)
-        && (call.line.gang().hasChoice() || !pools.fleet(call.client.prefixes()).turnedOverSince(call.stall.gainedAt()).isEmpty())) {
+        && (call.line.gang().hasChoice()
+            || !pools
+                .fleet(call.client.prefixes())
+                .turnedOverSince(call.stall.gainedAt())
+                .isEmpty())) {
       call.stall.wantsMove = true;
       lines.wake(call);
     }
@@ -275,17 +288,34 @@ public final class Planner {
   }
 
   /**
-   * Drops all that no call needs. If that is not enough, {@code victims} end, and their pools go.
+   * Drops all that no call needs, and then the costliest of {@code victims}, until the rest fits.
    */
   private void shed(Collection<Line> victims, long now) {
     sweep(now);
     sweep(now);
-    if (calls.budget.isOver(8)) {
-      List<Call> all = victims.stream().flatMap(line -> line.calls.stream()).toList();
-      all.forEach(call -> calls.end(call, calls.budget.refusal(call.id)));
-      sweep(now);
-      sweep(now);
+    long excess = calls.budget.bytes() - 8 * calls.budget.eighth();
+    if (excess <= 0) {
+      return;
     }
+    Map<Line, Long> costs = new LinkedHashMap<>();
+    victims.forEach(
+        line -> costs.put(line, line.bytes() + new Fitting(pools, line.gang()).bytesOfIndexes()));
+    for (Line line :
+        costs.keySet().stream()
+            .sorted(Comparator.comparingLong(each -> -costs.getOrDefault(each, 0L)))
+            .toList()) {
+      if (excess > 0) {
+        excess -=
+            costs.getOrDefault(line, 0L) + line.calls.stream().mapToLong(call -> call.bytes).sum();
+        refuse(line);
+      }
+    }
+    sweep(now);
+    sweep(now);
+  }
+
+  private void refuse(Line line) {
+    List.copyOf(line.calls).forEach(call -> calls.end(call, calls.budget.refusal(call.id)));
   }
 
   /** The keep-alives of the reservations that are due. */
@@ -299,11 +329,9 @@ public final class Planner {
       return calls.now();
     }
     if (isTakingOver) {
-      return takeoverUntil;
+      return Math.min(takeoverUntil, calls.nextWakeAt());
     }
-    return calls.byDeadline.isEmpty()
-        ? upkeepAt
-        : Math.min(upkeepAt, calls.byDeadline.getFirst().deadline);
+    return Math.min(upkeepAt, calls.nextDueAt());
   }
 
   /** Up to {@code limit} of the waiting calls whose keys are in {@code keys}. */

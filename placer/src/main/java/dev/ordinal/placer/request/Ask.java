@@ -18,8 +18,7 @@ public record Ask<C>(Size size, List<C> candidates, int count, boolean isName) {
     if (isName && !size.isEmpty()) {
       throw new IllegalArgumentException("an exclusive demand has no amounts, was " + size);
     }
-    boolean isOpenEnded =
-        !isName && hasPrefix(candidates);
+    boolean isOpenEnded = !isName && hasPrefix(candidates);
     if (count < 1 || count > Limits.DEMANDS_MAX || (!isOpenEnded && count > candidates.size())) {
       throw new IllegalArgumentException(
           "the demand for %s cannot take %s of its %d candidates; a row holds at most %d"
@@ -37,7 +36,8 @@ public record Ask<C>(Size size, List<C> candidates, int count, boolean isName) {
   }
 
   private static boolean hasPrefix(List<?> candidates) {
-    return candidates.stream().anyMatch(each -> each instanceof Template template && template.isPrefix());
+    return candidates.stream()
+        .anyMatch(each -> each instanceof Template template && template.isPrefix());
   }
 
   /** Such as {@code shares=500 of each of 2 of gpu/{name}/}. */

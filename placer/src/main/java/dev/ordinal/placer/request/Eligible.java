@@ -10,26 +10,32 @@ import org.jspecify.annotations.Nullable;
 
 /** The machines on which a task may run. It is a key of maps, so it computes its hash once. */
 public final class Eligible {
-  public static final Eligible ALL = new Eligible(Selector.ANY, null);
+  public static final Eligible ALL = new Eligible(Selector.ANY, null, 0, 0);
 
   private final Selector selector;
   private final @Nullable Set<Key> keys;
+  private final int keysHash;
+  private final long keysBytes;
   private final int hash;
 
-  private Eligible(Selector selector, @Nullable Set<Key> keys) {
+  private Eligible(Selector selector, @Nullable Set<Key> keys, int keysHash, long keysBytes) {
     this.selector = selector;
     this.keys = keys;
-    this.hash = Objects.hash(selector, keys);
+    this.keysHash = keysHash;
+    this.keysBytes = keysBytes;
+    this.hash = 31 * selector.hashCode() + keysHash;
   }
 
   /** Only the machines with these keys. */
   public static Eligible of(List<Key> keys) {
-    return new Eligible(Selector.ANY, Collections.unmodifiableSet(new LinkedHashSet<>(keys)));
+    Set<Key> all = Collections.unmodifiableSet(new LinkedHashSet<>(keys));
+    long bytes = all.stream().mapToLong(key -> 96 + key.length()).sum();
+    return new Eligible(Selector.ANY, all, all.hashCode(), bytes);
   }
 
   /** The same keys with another selector. */
   public Eligible matching(Selector other) {
-    return other.equals(selector) ? this : new Eligible(other, keys);
+    return other.equals(selector) ? this : new Eligible(other, keys, keysHash, keysBytes);
   }
 
   public Selector selector() {
@@ -47,7 +53,7 @@ public final class Eligible {
   /** The estimated heap size. */
   public long bytes() {
     long terms = selector.terms().stream().mapToLong(term -> 96 + 64L * term.values().size()).sum();
-    return terms + (keys == null ? 0 : keys.stream().mapToLong(key -> 96 + key.length()).sum());
+    return terms + keysBytes;
   }
 
   @Override

@@ -5,6 +5,7 @@ import dev.ordinal.journal.transaction.Limits;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -64,17 +65,21 @@ public record Request(List<Task> tasks, Affinity affinity, Wait waits, int wireB
 
   /** The same call with the needs of {@code newer}, which must have the same tasks. */
   public Request withNeedsOf(Request newer) {
+    if (!newer.tasks.stream().map(Task::key).toList().equals(tasks.stream().map(Task::key).toList())
+        || !Objects.equals(newer.waits.reservations(), waits.reservations())) {
+      throw new IllegalArgumentException(
+          "the call for %s was sent again with other keys; give a new call a new ID"
+              .formatted(key()));
+    }
+    return withNeeds(newer.tasks.stream().map(Task::needs).toList());
+  }
+
+  /** The same call with these needs, by task. */
+  public Request withNeeds(List<Needs> needs) {
     List<Task> changed = new ArrayList<>();
     for (int i = 0; i < tasks.size(); i++) {
       Task task = tasks.get(i);
-      if (newer.tasks.size() != tasks.size() || !newer.tasks.get(i).key().equals(task.key())) {
-        throw new IllegalArgumentException(
-            "the call for %s was sent again with other tasks; give a new call a new ID"
-                .formatted(key()));
-      }
-      Task other = newer.tasks.get(i);
-      changed.add(
-          new Task(task.key(), task.row(), other.needs(), task.writes(), other.preferred()));
+      changed.add(new Task(task.key(), task.row(), needs.get(i), task.writes(), task.preferred()));
     }
     return new Request(changed, affinity, waits, wireBytes);
   }

@@ -21,6 +21,8 @@ import dev.ordinal.server.access.Right;
 import dev.ordinal.server.access.TransactionNeeds;
 import dev.ordinal.server.error.Errors;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The rights that a call needs when it arrives. Its placement is checked again like any
@@ -62,6 +64,18 @@ final class CallRights {
           .forEach(root -> rights.add(under(Right.ALLOCATE, root)));
     }
     return needs;
+  }
+
+  /** The prefixes and keys of all pools and names that {@code request} may take. */
+  static Stream<Key> pools(Request request, List<Key> prefixes) {
+    Gang gang = Gang.of(prefixes, request);
+    return Stream.of(
+            prefixes.stream(),
+            gang.shared().stream().flatMap(ask -> ask.candidates().stream()),
+            gang.kinds().stream()
+                .flatMap(Needs::templates)
+                .flatMap(each -> each.roots(prefixes).stream()))
+        .flatMap(Function.identity());
   }
 
   /** Throws if a reservation of {@code request} could write one of the store's own keys. */

@@ -11,6 +11,11 @@ record Credentials(@Nullable AuthorizedCall call) {
     return (Credentials) client.credentials();
   }
 
+  /** Whether the store has ended the stream, because its caller has lost a right. */
+  boolean isRefused() {
+    return call != null && call.isRefused();
+  }
+
   Principal who() {
     return call == null ? Principal.NOBODY : call.who();
   }

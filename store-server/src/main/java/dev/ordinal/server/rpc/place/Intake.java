@@ -6,6 +6,7 @@ import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.placer.Placer;
 import dev.ordinal.placer.queue.Answer;
+import dev.ordinal.placer.queue.Call;
 import dev.ordinal.placer.queue.Client;
 import dev.ordinal.placer.request.Request;
 import dev.ordinal.proto.store.v1.Allocate;
@@ -68,9 +69,11 @@ final class Intake {
 
   private final Placer placer;
   private final Authorizer access;
+  private final NamedLeases leases;
   private final CallDecoder decoder = new CallDecoder();
 
-  Intake(Placer placer, Authorizer access) {
+  Intake(Placer placer, Authorizer access, NamedLeases leases) {
+    this.leases = leases;
     this.placer = placer;
     this.access = access;
   }
@@ -144,7 +147,12 @@ final class Intake {
       if (access.isEnforced()) {
         access.requireRights(stream.credentials.call(), CallRights.of(request, client.prefixes()));
       }
-      placer.submit(client, call.getId(), request);
+      Answer ended = leases.check(call.getId(), request);
+      if (ended == null) {
+        placer.submit(client, call.getId(), request);
+      } else {
+        placer.reject(client, ended);
+      }
     } catch (IllegalArgumentException e) {
       placer.reject(
           client, Answer.of(call.getId(), Answer.Status.INVALID, String.valueOf(e.getMessage())));
@@ -153,6 +161,22 @@ final class Intake {
         throw failure;
       }
       placer.reject(client, Answer.of(call.getId(), statusOf(failure), failure.getMessage()));
+    }
+  }
+
+  /** Ends the calls that reserve what their caller may no longer take. */
+  void checkAgain(Client client) {
+    for (Call call : List.copyOf(client.calls())) {
+      try {
+        if (!client.isClosed() && call.request().waits().reservations() != null) {
+          access.requireRights(
+              Credentials.of(client).call(), CallRights.of(call.request(), client.prefixes()));
+        }
+      } catch (RequestFailure failure) {
+        if (!access.needsRenewal(Credentials.of(client).who())) {
+          placer.reject(client, Answer.of(call.id(), statusOf(failure), failure.getMessage()));
+        }
+      }
     }
   }
 

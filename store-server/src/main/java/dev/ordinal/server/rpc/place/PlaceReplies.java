@@ -13,8 +13,10 @@ import dev.ordinal.proto.store.v1.PlaceAnswer;
 import dev.ordinal.proto.store.v1.PlaceReply;
 import dev.ordinal.proto.store.v1.Queued;
 import dev.ordinal.proto.store.v1.WaitingCall;
+import dev.ordinal.server.auth.Authorizer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Encodes what the placer says. */
 final class PlaceReplies {
@@ -66,21 +68,32 @@ final class PlaceReplies {
     return message.setStatus(PlaceAnswer.Status.PLACED).setOrder(answer.order()).build();
   }
 
-  static ListWaitingReply of(Listing listing) {
+  /** Of the calls of others, {@code reader} sees only the pools that it may read. */
+  static ListWaitingReply of(Listing listing, Credentials reader, Authorizer access) {
+    Predicate<Key> mayRead = key -> access.mayRead(reader.call(), key);
     ListWaitingReply.Builder reply = ListWaitingReply.newBuilder().setTotal(listing.total());
     for (Listing.Entry entry : listing.entries()) {
       Request request = entry.call().request();
+      Client client = entry.call().client();
+      boolean seesAll =
+          access.maySeeCallers(reader.call())
+              || Credentials.of(client).who().name().equals(reader.who().name());
+      boolean seesLack = seesAll || CallRights.pools(request, client.prefixes()).allMatch(mayRead);
       reply.addCalls(
           WaitingCall.newBuilder()
               .setKey(bytes(request.key()))
               .setTasks(request.tasks().size())
               .setPriority(request.waits().priority())
               .setPosition(entry.position())
-              .setCaller(entry.call().client().name().identity())
+              .setCaller(seesAll ? client.name().identity() : "")
               .setWaitedMillis(entry.waitedMillis())
               .setRemainingMillis(entry.remainingMillis())
-              .setLacks(entry.lacks())
-              .addAllReserved(entry.reserved().stream().map(PlaceReplies::bytes).toList()));
+              .setLacks(seesLack ? entry.lacks() : "capacity that you may not read")
+              .addAllReserved(
+                  entry.reserved().stream()
+                      .filter(key -> seesAll || mayRead.test(key))
+                      .map(PlaceReplies::bytes)
+                      .toList()));
     }
     return reply.build();
   }

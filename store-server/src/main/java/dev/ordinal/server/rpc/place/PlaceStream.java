@@ -67,15 +67,27 @@ final class PlaceStream implements StreamObserver<byte[]> {
   /** From now on, the stream ends if its caller loses one of these rights. */
   void dependOn(List<RequiredRight> rights) {
     needs = rights;
+    askAgain();
+  }
+
+  /** Each frame has made the call forget what it needs. */
+  private synchronized void askAgain() {
     AuthorizedCall call = credentials.call();
     if (call != null) {
-      call.asks(rights);
+      call.asks(needs);
+    }
+  }
+
+  /** The end of a refused call waits behind the replies that its client does not read. */
+  void abandonIfRefused() {
+    if (credentials.isRefused()) {
+      cancelled();
     }
   }
 
   @Override
   public void onNext(byte[] frame) {
-    dependOn(needs);
+    askAgain();
     if (queue(frame)) {
       replies.request(1);
     }

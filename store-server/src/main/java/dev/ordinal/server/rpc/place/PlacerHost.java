@@ -22,12 +22,10 @@ import dev.ordinal.server.rpc.call.RpcCall;
 import dev.ordinal.server.rpc.read.ReadQuery;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -50,14 +48,14 @@ public final class PlacerHost implements AutoCloseable {
   final long bytesMax;
 
   /** Of all terms. A new one begins only when no earlier one can commit any more. */
-  final AtomicLong commitsUnderWay = new AtomicLong();
+  long commitsUnderWay;
 
   /** By the ordinal of their status. */
   final AtomicLongArray answers = new AtomicLongArray(Answer.Status.values().length);
 
   private final long originNanos = System.nanoTime();
   private final Queue<Runnable> inbox = new ConcurrentLinkedQueue<>();
-  private final List<PlaceStream> arrivals = new ArrayList<>();
+  private final Queue<PlaceStream> arrivals = new ArrayDeque<>();
   private final Thread thread;
   private @Nullable Term term;
   private volatile @Nullable Takeover takeover;
@@ -112,7 +110,9 @@ public final class PlacerHost implements AutoCloseable {
     execute(() ->
         call.run(() ->
             call.answer(
-                term == null ? ListWaitingReply.getDefaultInstance() : term.list(keys, count))));
+                term == null
+                    ? ListWaitingReply.getDefaultInstance()
+                    : term.list(keys, count, new Credentials(call.caller())))));
   }
 
   /** The figures of the last second. */
@@ -171,7 +171,7 @@ public final class PlacerHost implements AutoCloseable {
 
   boolean leads(Ballot ballot) {
     ReplicaView view = replica.consensus();
-    return view.role() == ReplicaView.Role.LEADER && view.promised().equals(ballot);
+    return !isClosed && view.role() == ReplicaView.Role.LEADER && view.promised().equals(ballot);
   }
 
   RequestFailure notLeader() {
@@ -195,22 +195,29 @@ public final class PlacerHost implements AutoCloseable {
         LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(nextAt - millis()));
       }
     }
-    endTerm(Errors.stalled("it is shutting down"));
+    RequestFailure why = Errors.stalled("it is shutting down");
+    runInbox();
+    endTerm(why);
+    arrivals.forEach(stream -> stream.end(why));
+  }
+
+  private void runInbox() {
+    for (Runnable task; (task = inbox.poll()) != null; ) {
+      task.run();
+    }
   }
 
   /** Returns when the next turn is due. */
   private long turn() {
-    for (Runnable task; (task = inbox.poll()) != null; ) {
-      task.run();
-    }
+    runInbox();
     Stall stall = backend.store().health().stall();
     if (term != null && (stall != null || !leads(term.ballot) || term.isOver())) {
       endTerm(stall == null ? notLeader() : Errors.stalled(stall.why()));
     }
-    if (!arrivals.isEmpty() && (term != null || commitsUnderWay.get() == 0)) {
-      List<PlaceStream> all = List.copyOf(arrivals);
-      arrivals.clear();
-      all.forEach(this::join);
+    if (!arrivals.isEmpty() && (term != null || commitsUnderWay == 0)) {
+      for (PlaceStream stream; (stream = arrivals.peek()) != null; arrivals.remove()) {
+        join(stream);
+      }
     }
     return term == null ? Long.MAX_VALUE : term.turn(millis());
   }

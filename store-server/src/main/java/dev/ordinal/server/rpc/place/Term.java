@@ -17,6 +17,7 @@ import dev.ordinal.placer.queue.Answer;
 import dev.ordinal.placer.queue.Client;
 import dev.ordinal.proto.store.v1.ListWaitingReply;
 import dev.ordinal.server.api.StoreApi;
+import dev.ordinal.server.auth.AccessPolicy;
 import dev.ordinal.server.auth.Authorizer;
 import dev.ordinal.server.commit.PendingCommit;
 import dev.ordinal.server.error.ErrorReason;
@@ -50,12 +51,14 @@ final class Term {
   private final Subscription records;
   private final Placer placer;
   private final Intake intake;
+  private final NamedLeases leases;
   private final Set<PlaceStream> streams = new LinkedHashSet<>();
   private final Map<Client, PlaceStream> byClient = new HashMap<>();
 
   /** Those that have frames, or may be done. */
   private final Set<PlaceStream> attended = new LinkedHashSet<>();
 
+  private @Nullable AccessPolicy checkedRules;
   private long now;
   private long busyAt;
   private long tickAt;
@@ -74,7 +77,8 @@ final class Term {
     this.records = store.subscribe(Selection.EVERYTHING, OptionalLong.of(order), host::onCommit);
     Placer.Source source = new Placer.Source(store.snapshots(), this::recordsAfter, order);
     this.placer = new Placer(source, ThreadLocalRandom.current().nextLong(), host.bytesMax);
-    this.intake = new Intake(placer, host.backend.access());
+    this.leases = new NamedLeases(host.replica.journal());
+    this.intake = new Intake(placer, host.backend.access(), leases);
     if (takeover != null && now < takeover.beganAt() + Placer.TAKEOVER_MILLIS) {
       placer.takeOver(takeover.order(), takeover.beganAt());
     }
@@ -160,7 +164,9 @@ final class Term {
     Client client = stream.client;
     if (client != null && client.isClosed()) {
       stream.end(
-          Errors.malformed("another stream has the same client ID; give each client its own"));
+          Errors.of(
+              ErrorReason.REPLICA_STALLED,
+              "a later stream has the same client ID; continue on a new one"));
     }
     if (stream.isDrained() && (client == null || (placer.isDone(client) && !client.hasNews()))) {
       stream.complete();
@@ -184,7 +190,7 @@ final class Term {
 
   private void submit(Commit commit) {
     Submission submission = new Submission(commit);
-    host.commitsUnderWay.incrementAndGet();
+
     Client author = commit.author();
     if (author == null) {
       store.submitInternal(commit.command(), submission::onOutcome, submission::onNoOutcome);
@@ -192,6 +198,8 @@ final class Term {
       Payload encoded = Payload.wrap(CommandEncoder.encodeSent(commit.transaction()));
       store.submit(Credentials.of(author).call(), encoded, submission);
     }
+    // Its result is counted on this thread too, so it cannot come first.
+    host.commitsUnderWay++;
   }
 
   /** Brings the result of a commit to the host's thread. */
@@ -239,7 +247,7 @@ final class Term {
     /** Null: this term cannot go on. */
     private void report(Commit.@Nullable Result result) {
       host.execute(() -> {
-        host.commitsUnderWay.decrementAndGet();
+        host.commitsUnderWay--;
         if (result == null) {
           hasLostLead = true;
         } else {
@@ -306,21 +314,28 @@ final class Term {
     tickAt = now + TICK_MILLIS;
     busyAt = streams.isEmpty() && placer.isIdle() ? busyAt : now;
     byClient.forEach((client, stream) -> {
-      if (client.isClosed()) {
+      if (client.isClosed() || stream.credentials.isRefused()) {
+        stream.abandonIfRefused();
         attended.add(stream);
       } else if (now - stream.sentAt >= HEARTBEAT_MILLIS && stream.isWritable()) {
         stream.send(List.of(), List.of(), placer.answeredThrough(client));
       }
     });
+    AccessPolicy rules = host.backend.access().policy();
+    if (rules != checkedRules) {
+      checkedRules = rules;
+      byClient.keySet().forEach(intake::checkAgain);
+    }
     if (now >= figuresAt) {
       figuresAt = now + FIGURES_MILLIS;
       host.publish(placer.figures());
+      leases.poll(byClient.keySet(), placer);
     }
   }
 
-  ListWaitingReply list(KeyRange keys, int limit) {
+  ListWaitingReply list(KeyRange keys, int limit, Credentials reader) {
     placer.setTime(host.millis(), 0);
-    return PlaceReplies.of(placer.list(keys, limit));
+    return PlaceReplies.of(placer.list(keys, limit), reader, host.backend.access());
   }
 
   void end(RequestFailure why) {
