@@ -181,15 +181,21 @@ public final class MachineIndex {
     Part part =
         parts.computeIfAbsent(
             label.isEmpty() ? "" : String.valueOf(node.machine.valueOf(label)), Part::new);
-    if (node.isInTree) {
+    boolean isUsable = !node.isRemoved && node.machine.stock.isUsable(sight);
+    boolean hasRisen = isUsable && measure(node);
+    double rank = isUsable ? rank(node) : 0;
+    if (node.isInTree && (!isUsable || rank != node.rank)) {
       part.machines.remove(node);
+      node.isInTree = false;
     }
-    node.isStale = false;
-    node.isInTree = !node.isRemoved && node.machine.stock.isUsable(sight);
-    if (node.isInTree) {
-      measure(node);
+    if (isUsable && !node.isInTree) {
+      node.rank = rank;
       part.machines.add(node);
+    } else if (hasRisen) {
+      part.machines.raise(node);
     }
+    node.isInTree = isUsable;
+    node.isStale = false;
     if (!label.isEmpty()) {
       byUse.remove(part);
       part.allocations -= node.allocations;
@@ -203,30 +209,40 @@ public final class MachineIndex {
     }
   }
 
-  private void measure(Node node) {
+  /** Returns whether a measure has risen. */
+  private boolean measure(Node node) {
+    boolean hasRisen = false;
+    int dimensions = spec.dimensions().size();
+    for (int i = 0; i < node.measures.length - 1; i++) {
+      long measure =
+          i < dimensions
+              ? node.machine.stock.available(spec.dimensions().get(i), sight)
+              : measure(spec.gauges().get(i - dimensions), node.machine);
+      hasRisen |= measure > node.measures[1 + i];
+      node.measures[1 + i] = measure;
+    }
+    return hasRisen;
+  }
+
+  private long measure(Gauge gauge, Machine machine) {
+    return gauge.isName() ? freeNames(gauge, machine) : offer(gauge, pools.devices(gauge.candidates(), machine));
+  }
+
+  private double rank(Node node) {
     Stock stock = node.machine.stock;
-    int at = 1;
-    for (int i = 0; i < spec.dimensions().size(); i++) {
-      node.measures[at++] = stock.available(spec.dimensions().get(i), sight);
-    }
-    double devices = 0;
-    for (Gauge gauge : spec.gauges()) {
-      if (gauge.isName()) {
-        node.measures[at++] = freeNames(gauge, node.machine);
-      } else {
-        List<Stock> found = pools.devices(gauge.candidates(), node.machine);
-        node.measures[at++] = offer(gauge, found);
-        devices += spec.view() == View.RESERVABLE ? meanFreeShare(found) : 0;
-      }
-    }
     String dimension = spec.strategy().dimension();
-    node.rank =
-        switch (spec.strategy().kind()) {
-          case RANDOM -> (double) node.lot;
-          case PACK -> dimension.isEmpty() ? stock.freeShare() : (double) stock.free(dimension);
-          case SPREAD ->
-              dimension.isEmpty() ? -stock.freeShare() - devices : (double) -stock.free(dimension);
-        };
+    return switch (spec.strategy().kind()) {
+      case RANDOM -> (double) node.lot;
+      case PACK -> dimension.isEmpty() ? stock.freeShare() : (double) stock.free(dimension);
+      case SPREAD -> dimension.isEmpty() ? -stock.freeShare() - freeDevices(node.machine) : (double) -stock.free(dimension);
+    };
+  }
+
+  /** A reservation is soonest free where the devices are emptiest too. */
+  private double freeDevices(Machine machine) {
+    return spec.view() != View.RESERVABLE
+        ? 0
+        : spec.gauges().stream().filter(gauge -> !gauge.isName()).mapToDouble(gauge -> meanFreeShare(pools.devices(gauge.candidates(), machine))).sum();
   }
 
   private static double meanFreeShare(List<Stock> devices) {

@@ -14,7 +14,7 @@ final class Node {
   /** What the machine measures, as {@link Needs#thresholds} lists it. */
   final long[] measures;
 
-  /** The greatest of each measure in the subtree. */
+  /** No less than each measure of any machine in the subtree. */
   final long[] greatest;
 
   /** Thresholds that no machine of the subtree reaches; null if none are known. */

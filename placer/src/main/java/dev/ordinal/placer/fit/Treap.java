@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Machines by rank, in a balanced tree whose nodes know the greatest measures below them. A search
  * skips each subtree in which no machine reaches its thresholds.
+ *
+ * <p>These measures are upper bounds. A change only raises them, which needs no look at the
+ * siblings, and a search that they have misled lowers them again.
  */
 final class Treap {
   private @Nullable Node root;
@@ -23,6 +26,14 @@ final class Treap {
   /** Its rank must be the one with which it was added. */
   void remove(Node node) {
     root = delete(Objects.requireNonNull(root), node);
+  }
+
+  /** A measure of {@code node} has risen, but its rank is the same. */
+  void raise(Node node) {
+    Node tree = Objects.requireNonNull(root);
+    while (raised(tree, node) != node) {
+      tree = Objects.requireNonNull(isBefore(node, tree) ? tree.left : tree.right);
+    }
   }
 
   boolean isEmpty() {
@@ -56,7 +67,7 @@ final class Treap {
     }
     // One machine may have the CPUs and another the memory, so the greatest measures can deceive.
     if (reached == before && from == Double.NEGATIVE_INFINITY) {
-      node.unreached = thresholds;
+      summed(node).unreached = thresholds;
     }
     return found;
   }
@@ -100,9 +111,9 @@ final class Treap {
         tree.right = right.left;
         right.left = summed(tree);
         return summed(right);
-      }
-    }
-    return summed(tree);
+ }
+ }
+ return raised(tree, node);
   }
 
   private static @Nullable Node delete(Node tree, Node node) {
@@ -113,8 +124,8 @@ final class Treap {
       tree.left = delete(Objects.requireNonNull(tree.left), node);
     } else {
       tree.right = delete(Objects.requireNonNull(tree.right), node);
-    }
-    return summed(tree);
+ }
+ return tree;
   }
 
   private static @Nullable Node join(@Nullable Node low, @Nullable Node high) {
@@ -136,6 +147,14 @@ final class Treap {
   /** The low bits of the lot, because its high bits order equal ranks. */
   private static int priority(Node node) {
     return (int) node.lot;
+  }
+
+  private static Node raised(Node tree, Node below) {
+    for (int i = 0; i < tree.greatest.length; i++) {
+      tree.greatest[i] = Math.max(tree.greatest[i], below.measures[i]);
+    }
+    tree.unreached = null;
+    return tree;
   }
 
   private static Node summed(Node node) {

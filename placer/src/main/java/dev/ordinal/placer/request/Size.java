@@ -15,7 +15,7 @@ public final class Size {
   public Size(Amounts amounts) {
     this.amounts = amounts;
     SortedMap<String, Long> byName = amounts.byName();
-    this.names = List.copyOf(byName.keySet());
+    this.names = byName.keySet().stream().map(String::intern).toList();
     this.numbers = byName.values().stream().mapToLong(Long::longValue).toArray();
   }
 
