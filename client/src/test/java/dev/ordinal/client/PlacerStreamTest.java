@@ -1,6 +1,7 @@
 package dev.ordinal.client;
 
 import static com.google.protobuf.ByteString.copyFromUtf8;
+import static java.util.stream.Collectors.toCollection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -16,6 +17,7 @@ import dev.ordinal.proto.store.v1.Queued;
 import dev.ordinal.proto.store.v1.Withdrawal;
 import io.grpc.Status;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -74,6 +76,14 @@ class PlacerStreamTest {
 
   private static void breakOff(Line line) {
     line.fail(Status.UNAVAILABLE.asRuntimeException());
+  }
+
+  private static void assertUnknown(CompletableFuture<?> call) {
+    assertThatThrownBy(call::join)
+        .cause()
+        .isInstanceOfSatisfying(
+            NotCommittedException.class,
+            failure -> assertThat(failure.outcome()).isInstanceOf(Outcome.Unknown.class));
   }
 
   private static void assertFails(CompletableFuture<?> call, OrdinalException.Kind kind) {
@@ -146,6 +156,68 @@ class PlacerStreamTest {
   }
 
   @Test
+  void aRetryThatIsChainedToACancellationWaitsAndDelaysNoOtherKey() {
+    var cancelled = placer.place(task("a"));
+    Line line = accepted();
+    var _ = line.next();
+    var overtaking =
+        cancelled.handle((_, _) -> {
+          var _ = placer.place(task("a"));
+          var _ = placer.place(task("b"));
+          return nextKeys(line);
+        });
+
+    cancelled.cancel(false);
+
+    assertThat(overtaking.join()).containsExactly("b");
+    line.answer(answer(1, PlaceAnswer.Status.WITHDRAWN));
+    assertThat(nextKeys(line)).containsExactly("a");
+  }
+
+  /** Those of the next frame that has calls. */
+  private static List<String> nextKeys(Line line) {
+    List<PlaceCall> calls = line.next().getCallsList();
+    return calls.isEmpty()
+        ? nextKeys(line)
+        : calls.stream().map(call -> call.getTasks(0).getKey().toStringUtf8()).toList();
+  }
+
+  @Test
+  void anUndoOutlivesAnOutage() {
+    var cancelled = placer.place(task("a"));
+    Line first = accepted();
+    var _ = first.next();
+    cancelled.cancel(false);
+    var _ = first.next();
+    first.answer(placed(1));
+    PlaceFrame undo = first.next();
+    breakOff(first);
+    Line unanswered = leader.line();
+    var retry = placer.place(task("a"));
+
+    time.skip(Patient.TIMEOUT);
+
+    assertFails(retry, OrdinalException.Kind.UNAVAILABLE);
+    breakOff(unanswered);
+    assertThat(accepted().next()).isEqualTo(undo);
+  }
+
+  @Test
+  void aCallWithTooManyPartsFailsAlone() {
+    List<PlacementRequest> gang =
+        IntStream.range(0, 1024).mapToObj(i -> task("t" + i)).collect(toCollection(ArrayList::new));
+    for (int i = 0; i < 64; i++) {
+      Operation write = Operation.delete(Key.of("job/" + i));
+      gang.replaceAll(task -> task.writing(write));
+    }
+    var tooLarge = placer.placeGang(gang, PATIENT);
+    var _ = placer.place(task("a"));
+
+    assertThat(nextKeys(accepted())).containsExactly("a");
+    assertFails(tooLarge, OrdinalException.Kind.INVALID);
+  }
+
+  @Test
   void aWithdrawnCallIsSentAgainWithItsWithdrawal() {
     var call = placer.place(task("a"), PATIENT);
     Line first = accepted();
@@ -209,11 +281,7 @@ class PlacerStreamTest {
 
     time.skip(Patient.TIMEOUT);
 
-    assertThatThrownBy(brief::join)
-        .cause()
-        .isInstanceOfSatisfying(
-            NotCommittedException.class,
-            failure -> assertThat(failure.outcome()).isInstanceOf(Outcome.Unknown.class));
+    assertUnknown(brief);
     assertFails(unsent, OrdinalException.Kind.UNAVAILABLE);
     Line last = accepted();
     last.answer(placed(last.next().getCalls(0).getId()));
@@ -224,14 +292,17 @@ class PlacerStreamTest {
   void aRefusalEndsTheCallsOnlyIfANewStreamGetsItToo() {
     var call = placer.place(task("a"), PATIENT);
     Line first = accepted();
+    var _ = first.next();
     first.reply(PlaceReply.newBuilder());
 
     first.fail(Status.UNAUTHENTICATED.asRuntimeException());
     Line second = leader.line();
     assertThat(call).isNotDone();
+    var unsent = placer.place(task("b"), PATIENT);
     second.fail(Status.PERMISSION_DENIED.asRuntimeException());
 
-    assertFails(call, OrdinalException.Kind.REFUSED);
+    assertUnknown(call);
+    assertFails(unsent, OrdinalException.Kind.REFUSED);
   }
 
   @Test

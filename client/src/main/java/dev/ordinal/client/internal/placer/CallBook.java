@@ -1,6 +1,8 @@
 package dev.ordinal.client.internal.placer;
 
+import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.HashMultiset;
+import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multiset;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalException;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +43,12 @@ final class CallBook {
    * it could be told that a row exists which is about to be deleted.
    */
   private final Multiset<Key> leaving = HashMultiset.create();
+
+  /** The calls that are held back, by the key that they wait for. */
+  private final ListMultimap<Key, PlacementCall> heldBack = ArrayListMultimap.create();
+
+  /** The last sent call for each key. Its retry may arrive before the news of its cancellation. */
+  private final Map<Key, SentCall> latest = new HashMap<>();
 
   private long lastId;
 
@@ -85,12 +94,14 @@ final class CallBook {
       }
     }
     unsent.forEach(call -> call.fail(closed));
-    unsent.clear();
+    heldBack.values().forEach(call -> call.fail(closed));
+    dropCancelled();
   }
 
   /** Frees the calls that were cancelled while no stream took them. */
   void dropCancelled() {
     unsent.removeIf(PlacementCall::isOver);
+    heldBack.values().removeIf(PlacementCall::isOver);
   }
 
   /** Makes all sent calls due for a new stream. Returns the highest ID that is sent again, or 0. */
@@ -117,22 +128,32 @@ final class CallBook {
     while (!frame.isFull() && !due.isEmpty()) {
       write(due.remove(due.firstKey()), frame, codec, nowNanos);
     }
-    while (!frame.isFull() && !unsent.isEmpty() && !isHeldBack(unsent.element())) {
+    while (!frame.isFull() && !unsent.isEmpty()) {
       PlacementCall call = unsent.remove();
-      if (!call.isOver()) {
+      if (!call.isOver() && !holdBack(call)) {
         call.sentAs(++lastId);
         SentCall known = new SentCall(call, lastId);
         sent.put(known.id, known);
+        call.tasks().forEach(task -> latest.put(task.key(), known));
         write(known, frame, codec, nowNanos);
       }
     }
     return frame.isEmpty() ? null : frame;
   }
 
-  private boolean isHeldBack(PlacementCall call) {
-    return !leaving.isEmpty()
-        && !call.isOver()
-        && call.tasks().stream().anyMatch(task -> leaving.contains(task.key()));
+  /** Returns false if the call may leave now. */
+  private boolean holdBack(PlacementCall call) {
+    for (Task task : call.tasks()) {
+      SentCall earlier = latest.get(task.key());
+      if (earlier != null && earlier.call.isOver()) {
+        changed(earlier.call);
+      }
+      if (!leaving.isEmpty() && leaving.contains(task.key())) {
+        heldBack.put(task.key(), call);
+        return true;
+      }
+    }
+    return false;
   }
 
   private void write(SentCall known, Frame frame, CallCodec codec, long nowNanos) {
@@ -173,8 +194,11 @@ final class CallBook {
   private void take(SentCall known, PlaceAnswer answer) {
     if (known.undo != null) {
       takeAfterUndo(known, answer);
-    } else if (Answers.deliver(answer, known.call) || !known.call.isReversible()) {
+    } else if (Answers.deliver(answer, known.call)) {
       forget(known);
+    } else if (!known.call.isReversible()) {
+      forget(known);
+      warnOfRows(known, "it was placed with further writes, which cannot be undone");
     } else {
       known.undo = answer;
       known.mustBeSent = false;
@@ -198,8 +222,11 @@ final class CallBook {
     if (!due.isEmpty()) {
       due.remove(known.id);
     }
-    if (known.isWithdrawn) {
-      known.call.tasks().forEach(task -> leaving.remove(task.key()));
+    for (Task task : known.call.tasks()) {
+      latest.remove(task.key(), known);
+      if (known.isWithdrawn && leaving.remove(task.key(), 1) == 1) {
+        heldBack.removeAll(task.key()).reversed().forEach(unsent::addFirst);
+      }
     }
   }
 
@@ -216,7 +243,8 @@ final class CallBook {
         known.call.fail(ifSent);
       }
     }
-    List<PlacementCall> failing = unsent.stream().filter(selected).toList();
+    List<PlacementCall> failing =
+        Stream.concat(heldBack.values().stream(), unsent.stream()).filter(selected).toList();
     failing.forEach(call -> call.fail(ifUnsent));
     dropCancelled();
   }

@@ -64,6 +64,9 @@ final class CallCodec {
             "a call has at most %d bytes, this one %d; send smaller values, or name fewer machines"
                 .formatted(CALL_BYTES_MAX, encoded.size()));
       }
+      if (encoded.size() > Frame.BYTES_FULL) {
+        CallParts.check(encoded);
+      }
       return encoded;
     } catch (IllegalArgumentException e) {
       lists.clear(); // The stream will not get the lists of this call.

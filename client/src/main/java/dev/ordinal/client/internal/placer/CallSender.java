@@ -38,6 +38,8 @@ final class CallSender implements PlaceStream.Events {
   /** When one replica has been asked this often, every other has been asked too. */
   private static final int UNIMPLEMENTED_MAX = 3;
 
+  private static final String REPLACED = "the store was replaced";
+
   private final ClientLoop loop;
   private final Replicas replicas;
   private final Opening.Builder opening;
@@ -58,6 +60,9 @@ final class CallSender implements PlaceStream.Events {
   private boolean isPaused;
   private boolean isTicking;
   private boolean wasServed;
+
+  /** That of the store to which the calls were sent. */
+  private int generation;
 
   /** Since when calls have lacked a stream; null if they do not. */
   private @Nullable Long outageNanos;
@@ -134,14 +139,30 @@ final class CallSender implements PlaceStream.Events {
     if (outageNanos == null) {
       outageNanos = loop.nanoTime();
     }
+    forgetReplacedStore();
     Opening first = opening.setResentThrough(book.restart()).build();
     PlaceStream opened = new PlaceStream(loop, replicas, patience, first, this);
     stream = opened;
     opened.start();
   }
 
+  /** Order IDs and turns mean nothing in another store. */
+  private void forgetReplacedStore() {
+    int present = replicas.store().generation();
+    if (generation != present) {
+      generation = present;
+      opening.clearAnsweredThrough();
+      RuntimeException unknown = Answers.unknown(REPLACED);
+      book.fail(call -> book.isUnanswered(call.id()), unknown, unknown);
+    }
+  }
+
   @Override
   public void onReply(PlaceStream from, PlaceReply reply) {
+    if (generation != replicas.store().generation()) {
+      from.abandon(REPLACED);
+      return;
+    }
     wasServed = true;
     if (outageNanos != null && from.isProven()) {
       outageNanos = null;
@@ -200,7 +221,7 @@ final class CallSender implements PlaceStream.Events {
   }
 
   private void failAll(OrdinalException cause) {
-    book.fail(_ -> true, cause, cause);
+    book.fail(_ -> true, cause, Answers.unknown(String.valueOf(cause.getMessage())));
     outageNanos = null;
   }
 
@@ -227,14 +248,20 @@ final class CallSender implements PlaceStream.Events {
     }
   }
 
-  /** Fails the calls whose waits are over, and that have lacked a stream for the whole timeout. */
+  /**
+   * Fails the calls whose waits are over, and that have lacked a stream for the whole timeout. A
+   * cancelled call stays until it is answered, because its rows may have to be deleted.
+   */
   private void expire(long nowNanos) {
     if (outageNanos == null || nowNanos - outageNanos < timeoutNanos) {
       return;
     }
     String reason = replicas.store().explained("no leader answered in time: " + problem);
     book.fail(
-        call -> nowNanos - call.submittedNanos() >= timeoutNanos && call.nanosLeft(nowNanos) == 0,
+        call ->
+            !call.isOver()
+                && nowNanos - call.submittedNanos() >= timeoutNanos
+                && call.nanosLeft(nowNanos) == 0,
         new OrdinalException(OrdinalException.Kind.UNAVAILABLE, reason),
         Answers.unknown(reason));
     if (stream != null

@@ -10,7 +10,9 @@ import dev.ordinal.proto.store.v1.Withdrawal;
  * as unknown fields, which protobuf writes unchanged and in the order of their numbers.
  */
 final class Frame {
-  private static final int BYTES_FULL = 1 << 20;
+  /** So few bytes hold at most half of the parts and keys that the store allows in a frame. */
+  static final int BYTES_FULL = 256 << 10;
+
   private static final int ENTRIES_FULL = 4096;
 
   private final UnknownFieldSet.Field.Builder calls = UnknownFieldSet.Field.newBuilder();
