@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
 
 	pb "example.com/ordinal/internal/storepb"
 )
@@ -24,6 +25,7 @@ const (
 type placeCall struct {
 	began, deadline time.Time
 	bytes           int           // It is the size of the message without its machines.
+	keys            int           // It counts the pools that a large message names, without its machines.
 	hasOperations   bool          // They cannot be undone.
 	queued          chan struct{} // Unless it is nil, it is closed when the call begins to wait.
 	done            chan struct{} // It is closed when answer or err is set.
@@ -48,14 +50,12 @@ func newPlaceCall(tasks []Task, options []PlaceOption, began time.Time) (*placeC
 	}
 	message := &pb.PlaceCall{Tasks: make([]*pb.PlaceTask, len(tasks))}
 	call := &placeCall{began: began, deadline: began, done: make(chan struct{}), message: message}
-	parts := 0
 	for index := range tasks {
 		task, err := tasks[index].encode()
 		if err != nil {
 			return nil, err
 		}
 		message.Tasks[index] = task
-		parts += 1 + len(task.Needs.Also) + len(task.Needs.OnMachine) + len(task.Writes.GetGuards()) + len(task.Writes.GetOperations())
 		call.hasOperations = call.hasOperations || len(task.GetWrites().GetOperations()) > 0
 		if machines := tasks[index].Machines; machines != nil {
 			if call.machines == nil {
@@ -63,9 +63,6 @@ func newPlaceCall(tasks []Task, options []PlaceOption, began time.Time) (*placeC
 			}
 			call.machines[index] = slices.Clone(machines)
 		}
-	}
-	if parts > callPartsMax {
-		return nil, invalid("the call has %d tasks, demands, guards and writes; give at most %d", parts, callPartsMax)
 	}
 	for _, apply := range options {
 		if err := apply(call); err != nil {
@@ -75,20 +72,42 @@ func newPlaceCall(tasks []Task, options []PlaceOption, began time.Time) (*placeC
 	if message.ReservationPrefix != nil && call.deadline.Equal(began) {
 		return nil, invalid("cannot reserve under %q without a wait; add WaitUpTo", message.ReservationPrefix)
 	}
-	call.bytes = proto.Size(message)
+	if call.bytes = proto.Size(message); call.bytes > frameBytesMax {
+		var parts int
+		if countElements(message.ProtoReflect(), &parts, &call.keys); parts > callPartsMax {
+			return nil, invalid("the call has %d tasks, demands, guards and writes; give at most %d", parts, callPartsMax)
+		}
+	}
 	return call, call.checkSize(call.machines)
+}
+
+// countElements adds the elements of repeated fields at any depth: messages to parts, and all others to keys.
+func countElements(message protoreflect.Message, parts, keys *int) {
+	for field, value := range message.Range {
+		switch isMessage := field.Message() != nil; {
+		case field.IsList() && isMessage:
+			*parts += value.List().Len()
+			for index := range value.List().Len() {
+				countElements(value.List().Get(index).Message(), parts, keys)
+			}
+		case field.IsList():
+			*keys += value.List().Len()
+		case isMessage && !field.IsMap():
+			countElements(value.Message(), parts, keys)
+		}
+	}
 }
 
 // checkSize reports whether any stream can carry the call with these machines.
 func (c *placeCall) checkSize(machines [][]string) error {
-	bytes, keys := c.bytes, 0
+	bytes, keys := c.bytes, c.keys
 	for index, list := range machines {
 		if index == 0 || len(list) <= shortListMax || !slices.Equal(list, machines[index-1]) {
 			bytes, keys = bytes+listBytes(list), keys+len(list)
 		}
 	}
 	if keys > callKeysMax {
-		return invalid("the call lists %d machines, and the limit is %d; use a selector", keys, callKeysMax)
+		return invalid("the call lists %d machines and pools, and the limit is %d; use a selector", keys, callKeysMax)
 	}
 	if bytes > callBytesMax {
 		return invalid("the call has %d bytes, and the limit is %d; shorten its values or its lists of machines", bytes, callBytesMax)

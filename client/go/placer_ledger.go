@@ -13,7 +13,8 @@ import (
 const (
 	pendingPlacementsMax = 65_536
 	frameCallsMax        = 4096
-	frameBytesMax        = 1 << 20 // The last call of a frame may exceed it.
+	// The last call of a frame may exceed it. The others then have at most half of the parts and keys that the store allows.
+	frameBytesMax = 256 << 10
 )
 
 // A ledger has the unanswered calls of a placer. It decides what the streams send, and what their replies mean.

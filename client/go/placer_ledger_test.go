@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 )
@@ -20,7 +21,7 @@ func TestReadyCallsShareBoundedFrames(t *testing.T) {
 	for _, each := range []struct {
 		calls, valueBytes int
 		want              []int
-	}{{5000, 0, []int{4096, 904}}, {5, 400 << 10, []int{3, 2}}} {
+	}{{5000, 0, []int{4096, 904}}, {5, 100 << 10, []int{3, 2}}} {
 		calls := newLedger()
 		for range each.calls {
 			if err := submitTo(&calls, Task{Key: "task", Value: make([]byte, each.valueBytes)}); err != nil {
@@ -34,6 +35,13 @@ func TestReadyCallsShareBoundedFrames(t *testing.T) {
 		if !slices.Equal(got, each.want) {
 			t.Errorf("the frames have %v calls, want %v", got, each.want)
 		}
+	}
+}
+
+func TestACallWithTooManyPartsIsRefused(t *testing.T) {
+	gang := slices.Repeat([]Task{{Key: "task"}}, callPartsMax+1)
+	if _, err := newPlaceCall(gang, nil, time.Time{}); err == nil || !strings.Contains(err.Error(), "65537 tasks, demands") {
+		t.Errorf("got %v, want too many parts", err)
 	}
 }
 
