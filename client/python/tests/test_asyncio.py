@@ -177,7 +177,8 @@ async def test_a_cancellation_at_any_moment_leaves_no_task(client: AsyncClient) 
     await client.commit(Transaction().create_pool("t/node", {"cpu": 1000}))
     async with client.placer("t/node") as placer:
         calls = [asyncio.create_task(placer.place(Task(f"t/task/{n}", "", {"cpu": 1}))) for n in range(100)]
-        await asyncio.sleep(0)
+        while not placer.pending:
+            await asyncio.sleep(0)
         calls[0].cancel()
         while placer.pending > 98:
             await asyncio.sleep(0)

@@ -150,6 +150,28 @@ def test_an_undo_is_kept_until_it_is_answered(leader: Leader, placer: Placer) ->
     assert wait([call], PATIENCE).done and call.cancelled() and placer.pending == 0
 
 
+def test_a_retry_waits_for_the_undo_and_delays_no_other_key(leader: Leader) -> None:
+    def script(stream: Stream) -> None:
+        assert stream.calls(1)[0].tasks[0].key == b"other"
+        stream.answer(2, "FULL")
+        stream.answer(1, "PLACED")
+        assert not (frame := stream.frame()).calls and frame.withdrawals[0].undo.order == 9
+        stream.answer(1, "WITHDRAWN")
+        stream.answer(stream.calls(1)[0].id, "PLACED")
+
+    async def main() -> None:
+        async with AsyncClient(leader.address, timeout=PATIENCE) as client, client.placer("node/") as placer:
+            stream = leader.next_stream()
+            first = asyncio.create_task(placer.place(task()))
+            await asyncio.to_thread(stream.calls, 1)
+            first.cancel()
+            others = asyncio.gather(placer.place(Task("other", "", {})), asyncio.to_thread(script, stream))
+            assert await placer.place(task())
+            await others
+
+    asyncio.run(asyncio.wait_for(main(), PATIENCE))
+
+
 @pytest.mark.parametrize("status", ["PLACED", "WITHDRAWN"])
 def test_cancelling_a_call_with_writes_tells_whether_they_have_committed(
     leader: Leader, placer: Placer, status: str
@@ -219,6 +241,13 @@ def test_frames_and_calls_are_bounded(leader: Leader, placer: Placer, monkeypatc
     monkeypatch.setattr(calls, "PENDING_MAX", 5)
     with pytest.raises(ValueError, match="give at most"):
         placer.place(Task("task", bytes(15 << 20), {}))
+    with pytest.raises(ValueError, match="262145 machines and pools"):
+        placer.place(task(machines=list(map(str, range(2**18 + 1)))))
+    writes = Writes()
+    for number in range(64):
+        writes.delete(f"job/{number}")
+    with pytest.raises(ValueError, match="66560 tasks, demands, guards and writes"):
+        placer.place(*(Task(str(number), "", {}, writes=writes) for number in range(1024)))
     first = leader.next_stream()
     for value in (b"", b"", bytes(1 << 20), b"", b""):
         placer.place(Task("task", value, {}))
@@ -272,18 +301,26 @@ def test_a_store_without_a_placer_must_be_upgraded() -> None:
         client.placer("node/")
 
 
-def test_closing_waits_for_the_answers(leader: Leader, placer: Placer, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_replica_without_a_placer_is_passed(leader: Leader) -> None:
+    with Replica("") as old, Client([old.address, leader.address], timeout=PATIENCE) as client, client.placer("node/"):
+        assert leader.next_stream().opening.prefixes == [b"node/"]
+
+
+@pytest.mark.parametrize("closed", ["placer", "client"])
+def test_closing_waits_for_the_answers(
+    leader: Leader, connected: Client, placer: Placer, monkeypatch: pytest.MonkeyPatch, closed: str
+) -> None:
     monkeypatch.setattr(link, "CLOSE_SECONDS", HOUR)
     stream = leader.next_stream()
     withdrawn, placed = placer.place(task(), wait=HOUR), placer.place(task())
     stream.calls(2)
-    closing = threading.Thread(target=placer.close)
+    closing = threading.Thread(target=placer.close if closed == "placer" else connected.close)
     closing.start()
     assert [each.id for each in stream.frame().withdrawals] == [1, 2]
     stream.answer(1, "WITHDRAWN")
     stream.answer(2, "PLACED")
     closing.join()
-    assert str(withdrawn.exception(0)) == "the placer is closed" and placed.result(0)
+    assert str(withdrawn.exception(0)) == f"the {closed} is closed" and placed.result(0)
 
 
 def test_a_callback_may_place_cancel_and_close(leader: Leader, placer: Placer) -> None:

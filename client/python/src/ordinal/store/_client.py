@@ -142,8 +142,8 @@ class Client(AbstractContextManager["Client"]):
         return PoolWatch(finish(PoolCopy(self._replicas, prefixes, delay).load()))
 
     def placer(self, *prefixes: Data) -> Placer:
-        """Opens a placer for the machines, or other pools, under these prefixes. Close it before this client."""
-        return Placer(finish(Link(self._replicas, prefixes).start()))
+        """Opens a placer for the machines, or other pools, under these prefixes."""
+        return Placer(finish(Link(self._replicas, prefixes, self._connection.placers).start()))
 
     def lease(self, ttl: float) -> Lease:
         """Grants a lease that ends `ttl` seconds after its last renewal."""
@@ -152,7 +152,7 @@ class Client(AbstractContextManager["Client"]):
         return lease
 
     def close(self) -> None:
-        """Ends its session, subscriptions, mirrors and watches. Leases that are still open expire."""
+        """Ends its placers, session, subscriptions, mirrors and watches. Leases that are still open expire."""
         finish(self._connection.close())
 
     def __exit__(self, *_: object) -> None:

@@ -7,6 +7,7 @@ from .._settings import split, variables
 from ._errors import OutcomeUnknownError
 from ._forks import is_inherited, refuse_inherited
 from ._hot_keys import HotKeys
+from ._placing.link import Link
 from ._replicas import Replicas
 from ._runtime import Runtime
 from ._security import Tls, tls_of, token_of
@@ -45,6 +46,7 @@ class Connection:
     def __init__(self, replicas: Replicas, name: str) -> None:
         self.replicas = replicas
         self.hot = HotKeys()
+        self.placers: set[Link] = set()
         self._sessions = Sessions(replicas, name)
 
     async def commit(self, transaction: BaseTransaction) -> Committed:
@@ -63,6 +65,11 @@ class Connection:
         if is_inherited():
             return  # The parent still uses them.
         try:
+            placers = self.placers.copy()
+            for link in placers:
+                link.close("the client is closed")
+            for link in placers:
+                await link.join()
             await self._sessions.close()
         finally:
             await self.replicas.close()

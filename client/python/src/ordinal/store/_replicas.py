@@ -64,6 +64,10 @@ class Replicas:
         self._channels: dict[str, Any] = {}
         self._lock = threading.Lock()
 
+    @property
+    def known_count(self) -> int:
+        return len(self._known)
+
     def begin_use(self) -> None:
         """Raises an error if the client is closed or inherited. A client that was never used survives a fork."""
         refuse_inherited()

@@ -136,7 +136,7 @@ class AsyncClient(Closing):
 
     def placer(self, *prefixes: Data) -> Opening[AsyncPlacer]:
         async def start() -> AsyncPlacer:
-            return AsyncPlacer(await Link(self._replicas, prefixes).start())
+            return AsyncPlacer(await Link(self._replicas, prefixes, self._connection.placers).start())
 
         return Opening(start())
 

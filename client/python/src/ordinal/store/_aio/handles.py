@@ -137,6 +137,7 @@ class AsyncPlacer(Closing):
         """
         future: asyncio.Future[Placement] = asyncio.Future()
         call = Call(tasks, wait, options_of(reserve, priority, together, apart), partial(_deliver, future))
+        await asyncio.sleep(0)  # A task that was just cancelled withdraws its call first, which may have the same key.
         self._link.submit(call)
         try:
             return await future

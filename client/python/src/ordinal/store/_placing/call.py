@@ -60,6 +60,8 @@ class Call:
 
     id = 0
     turn: int | None = None
+    # The key of a withdrawn call whose last answer it waits for.
+    behind: bytes | None = None
     is_sent = False
     is_over = False
     is_withdrawn = False
@@ -76,7 +78,8 @@ class Call:
         _check(tasks, wait, options.get("reservation_prefix"))
         self.tasks = tasks
         self.options = options
-        self.deadline = time.monotonic() + wait
+        self.began = time.monotonic()
+        self.deadline = self.began + wait
         self.deliver = deliver
         # For each task, the machines that it allows; None: all.
         self.allowed = [task._machines for task in tasks]

@@ -3,7 +3,7 @@
 import logging
 import threading
 import time
-from collections import deque
+from collections import Counter, deque
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from itertools import islice
@@ -24,7 +24,10 @@ def _warn_of_rows(call: Call, cause: object) -> None:
 
 
 class Calls:
-    """A call is *held* until the functions of its tasks have run, and so are all later ones. Then it gets its ID."""
+    """A call is *held* until the functions of its tasks have run, and so are all later ones. Then it gets its ID.
+
+    But first it waits *behind* withdrawn calls with one of its keys, or it could find a row that is about to be undone.
+    """
 
     def __init__(self, runtime: Runtime) -> None:
         self.pending = 0
@@ -36,6 +39,9 @@ class Calls:
         self._lock = threading.Lock()
         self._held: deque[Call] = deque()
         self._numbered: dict[int, Call] = {}
+        # The keys of the withdrawn calls without a last answer, and the calls behind each key, in their order.
+        self._leaving = Counter[bytes]()
+        self._behind: dict[bytes, dict[Call, None]] = {}
         self._last_id = 0
         self._outbox: Outbox | None = None
         self._is_abandoned = False
@@ -84,7 +90,7 @@ class Calls:
         with self._lock:
             check_size(call, allowed)
             call.allowed = allowed
-            if not (call.is_over or call.is_withdrawn):
+            if call.id and not (call.is_over or call.is_withdrawn):
                 self._queue(call, whole=True)
 
     def withdraw(self, call: Call, cause: Exception | None = None) -> bool:
@@ -106,7 +112,7 @@ class Calls:
                 call.is_over, call.is_withdrawn, call.cause = False, True, None
                 self.pending += 1
                 self._numbered[call.id] = call
-                self._queue(call, whole=False)
+                self._leave(call)
 
     def close(self, cause: Exception) -> bool:
         """Withdraws all calls. It returns False if it was closed before."""
@@ -176,9 +182,15 @@ class Calls:
         self._finish(call, outcome)
 
     def _all(self) -> Sequence[Call]:
-        return [call for call in (*self._numbered.values(), *self._held) if not call.is_over]
+        behind = (call for calls in self._behind.values() for call in calls)
+        return [call for call in (*self._numbered.values(), *behind, *self._held) if not call.is_over]
 
     def _number(self, call: Call) -> None:
+        if self._leaving:
+            call.behind = next((task.key for task in call.tasks if task.key in self._leaving), None)
+            if call.behind is not None:
+                self._behind.setdefault(call.behind, {})[call] = None
+                return
         call.id = self._last_id = self._last_id + 1
         self._numbered[call.id] = call
         self._queue(call, whole=True)
@@ -195,9 +207,21 @@ class Calls:
             return
         call.is_withdrawn, call.cause = True, cause
         if call.is_sent:
-            self._queue(call, whole=False)
+            self._leave(call)
         else:
             self._finish(call, cause)
+
+    def _leave(self, call: Call) -> None:
+        self._leaving.update(task.key for task in call.tasks)
+        self._queue(call, whole=False)
+
+    def _free(self, key: bytes) -> None:
+        self._leaving[key] -= 1
+        if not self._leaving[key]:
+            del self._leaving[key]
+            for call in self._behind.pop(key, ()):
+                call.behind = None
+                self._number(call)
 
     def _finish(self, call: Call, outcome: Outcome) -> None:
         if call.is_cancelled and outcome is not None:
@@ -208,6 +232,11 @@ class Calls:
                 outcome = None
         call.is_over = True
         self._numbered.pop(call.id, None)
+        if call.behind is not None:
+            del self._behind[call.behind][call]
+        elif call.is_withdrawn and call.is_sent:
+            for task in call.tasks:
+                self._free(task.key)
         self.pending -= 1
         self._outcomes.append((call, outcome))
 

@@ -11,6 +11,7 @@ from ..._backoff import pauses
 from .._errors import Failure, StoreError
 from .._forks import refuse_inherited
 from .._replicas import Replicas
+from .._runtime import Threads
 from .._sessions import random_id
 from .._silence import SILENCE_SECONDS, SILENCE_SECONDS_MAX, SilenceTimer
 from .._values import Data, encode
@@ -27,17 +28,19 @@ CLOSE_SECONDS = 5
 IDLE_SECONDS = 1
 
 
-def _is_overdue(call: Call, now: float) -> bool:
+def _is_overdue(call: Call, now: float, timeout: float) -> bool:
     """Nobody waits for a cancelled call that can be undone, so it stays until its rows are certain to be gone."""
     if call.is_withdrawn:
         return not (call.is_cancelled and call.can_be_undone)
-    return call.deadline <= now
+    return call.deadline <= now and now - call.began >= timeout
 
 
 class Link:
     """It has one stream at a time. After a failure, it opens the next one as soon as it has a call."""
 
-    def __init__(self, replicas: Replicas, prefixes: Sequence[Data]) -> None:
+    def __init__(self, replicas: Replicas, prefixes: Sequence[Data], running: set["Link"]) -> None:
+        """It is in `running` from its start to its end."""
+        self._running = running
         self.calls = Calls(replicas.runtime)
         self.replicas = replicas
         # The thread that receives the answers.
@@ -52,10 +55,15 @@ class Link:
         # When the present outage began, and its last failure.
         self._unserved_since: float | None = None
         self._failure: Failure | None = None
+        # How often a replica has said in this outage that it has no placer.
+        self._older_replicas = 0
+        # That of the store to which the calls were sent.
+        self._generation = replicas.store.generation
 
     async def start(self) -> Self:
         """Waits for the leader's first reply."""
         self.replicas.begin_use()
+        self._running.add(self)
         self.replicas.runtime.spawn("placer", self._run())
         try:
             if not await self.replicas.runtime.wait(self._started, self.replicas.timeout):
@@ -72,13 +80,15 @@ class Link:
         if self.calls.submit(call):
             self._functions.start()
 
-    def close(self) -> None:
+    def close(self, reason: str = "the placer is closed") -> None:
         """Withdraws all calls, and ends once they are answered."""
-        if self.calls.close(StoreError("the placer is closed")):
+        if self.calls.close(StoreError(reason)):
             self.replicas.runtime.spawn("placer-close", self._stop_when_drained())
 
     async def join(self) -> None:
-        await self.replicas.runtime.wait(self._ended, None)
+        """Waits for its end, unless that would block its own thread."""
+        if not (isinstance(self.replicas.runtime, Threads) and threading.current_thread() is self.thread):
+            await self.replicas.runtime.wait(self._ended, None)
 
     async def _stop_when_drained(self) -> None:
         await self.replicas.runtime.wait(self.calls.is_drained, CLOSE_SECONDS)
@@ -111,6 +121,7 @@ class Link:
             try:
                 self.calls.abandon(self.calls.end or cause)
             finally:
+                self._running.discard(self)
                 self._started.set()
                 self._ended.set()
 
@@ -129,12 +140,13 @@ class Link:
         now = time.monotonic()
         self._unserved_since = self._unserved_since or now
         if now - self._unserved_since >= self.replicas.timeout:
-            self.calls.fail(self._outage(), lambda call: _is_overdue(call, now))
+            self.calls.fail(self._outage(), lambda call: _is_overdue(call, now, self.replicas.timeout))
         await self.replicas.runtime.wait(self._stopped, next(self._backoff))
 
     async def _converse(self, address: str) -> None:
         """Serves one stream until it ends."""
         calls, runtime = self.calls, self.replicas.runtime
+        self._forget_replaced_store()
         outbox = Outbox(runtime.flag())
         opening = message("Opening", prefixes=self._prefixes, client=self._client)
         opening.answered_through, opening.resent_through = calls.answered_through, calls.resent_through()
@@ -153,6 +165,8 @@ class Link:
         self._stream = stream = SilenceTimer(runtime, call, self._silence_limit, self._note_served)
         try:
             while not self._has_ended and (reply := await stream.read_any()) is not None:
+                if self._generation != self.replicas.store.generation:
+                    return
                 calls.receive(reply)
                 if not calls.has_stream:
                     calls.attach(outbox)
@@ -166,10 +180,21 @@ class Link:
             if stream.has_expired:
                 self.replicas.replace(address, connection)
 
+    def _forget_replaced_store(self) -> None:
+        """Order IDs and turns mean nothing in another store."""
+        if self._generation != (present := self.replicas.store.generation):
+            self._generation, self.calls.answered_through = present, 0
+            self.calls.fail(StoreError("the store was replaced"), lambda call: call.is_sent)
+
     def _recover(self, address: str, failure: Failure) -> None:
         """Chooses the next replica, or raises the error if a retry does not help."""
-        if failure.code == "UNIMPLEMENTED":
-            raise StoreError(f"{address} has no placer; upgrade the store first, and then this program", failure.reason)
+        if failure.code == "UNIMPLEMENTED":  # During an upgrade, the leader may be newer than this replica.
+            failure.code = "ABORTED"
+            failure.text = f"{address} has no placer; upgrade the store first, and then this program"
+            self._older_replicas += 1
+            if self._older_replicas > self.replicas.known_count:
+                self._older_replicas = 0
+                raise StoreError(failure.text, failure.reason)
         if self._stream and self._stream.has_expired:
             failure.text = f"{address} has fallen silent"
         previous, self._failure = self._failure, failure
@@ -178,6 +203,7 @@ class Link:
     def _note_served(self) -> None:
         if self._unserved_since:
             self._unserved_since, self._failure, self._backoff = None, None, pauses(0.01, PAUSE_SECONDS_MAX)
+            self._older_replicas = 0
 
     def _outage(self) -> StoreError:
         if failure := self._failure:

@@ -9,9 +9,12 @@ from .._wire import Message, message
 from .call import Call
 
 FRAME_CALLS_MAX = 4096
-FRAME_BYTES = 1 << 20
-# With the rest of its frame, it stays below the store's limit.
+# So few bytes hold at most half of the parts and keys that the store allows in a frame.
+FRAME_BYTES = 256 << 10
+# With the rest of its frame, a call stays within the store's limits.
 CALL_BYTES_MAX = 14 << 20
+CALL_PARTS_MAX = 1 << 16
+CALL_KEYS_MAX = 1 << 18
 LISTS_MAX = 64
 SHORT_LIST_KEYS_MAX = 16
 
@@ -21,10 +24,35 @@ def check_size(call: Call, allowed: Sequence[tuple[bytes, ...] | None]) -> None:
     size = 0
     for task in call.tasks:
         size += task._message.ByteSize()
-    for keys in (*set(allowed), *call.preferred):
+    distinct = set(allowed)
+    lists = (*(distinct if len(distinct) <= LISTS_MAX else allowed), *call.preferred)
+    for keys in lists:
         size += sum(map(len, keys)) + 3 * len(keys) if keys else 0
     if size > CALL_BYTES_MAX:
         raise ValueError(f"the call for {call.name} has {size} bytes; give at most {CALL_BYTES_MAX}")
+    if size > FRAME_BYTES:
+        parts, pools = _count_elements([task._message for task in call.tasks])
+        for count, limit, what in (
+            (parts + len(call.tasks), CALL_PARTS_MAX, "tasks, demands, guards and writes"),
+            (pools + sum(len(keys) for keys in lists if keys), CALL_KEYS_MAX, "machines and pools"),
+        ):
+            if count > limit:
+                raise ValueError(f"the call for {call.name} has {count} {what}; give at most {limit}")
+
+
+def _count_elements(messages: list[Message]) -> tuple[int, int]:
+    """Returns how many messages, and how many keys, their repeated fields have at any depth."""
+    parts = keys = 0
+    while messages:
+        for field, value in messages.pop().ListFields():
+            if hasattr(value, "ListFields"):
+                messages.append(value)
+            elif field.message_type:
+                parts += len(value)
+                messages += value
+            elif hasattr(value, "extend"):
+                keys += len(value)
+    return parts, keys
 
 
 class Outbox:

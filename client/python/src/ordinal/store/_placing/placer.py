@@ -92,8 +92,7 @@ class Placer(AbstractContextManager["Placer"]):
         if is_inherited():
             return
         self._link.close()
-        if threading.current_thread() is not self._link.thread:
-            finish(self._link.join())
+        finish(self._link.join())
 
     def __exit__(self, *_: object) -> None:
         self.close()
