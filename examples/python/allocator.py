@@ -14,7 +14,7 @@ import signal
 import sys
 import time
 from collections import Counter, defaultdict
-from concurrent.futures import Future, wait
+from concurrent.futures import Future
 from contextlib import suppress
 from dataclasses import dataclass
 from subprocess import Popen
@@ -47,11 +47,17 @@ class Job:
         return Counter(cpu=self.cpus, shares=self.gpus * self.shares)
 
 
+def parse(spec: bytes) -> Job | str:  # A text says what is wrong.
+    try:
+        return Job(**json.loads(spec)) if len(spec) <= 8192 else "give at most 8192 bytes"
+    except (TypeError, ValueError, RecursionError) as error:
+        return str(error)[:200]
+
+
 class Sandbox:
     def __init__(self, row: Row) -> None:
         _, self.host, _, self.name = row.key.split(b"/", 3)
-        self.state, self.attempt, self.spec = [*row.value.split(b" ", 2), b"", b""][:3]
-        self.row = row
+        self.row, (self.state, self.attempt, self.spec) = row, [*row.value.split(b" ", 2), b"", b""][:3]
 
     def change(self, state: bytes | None, ttl: float | None = None) -> Transaction:
         """Sets its state, or deletes it, unless it has changed. A put keeps the allocations."""
@@ -69,21 +75,17 @@ def commit(client: Client, transaction: Transaction) -> bool:
     return False
 
 
-class Round:
-    """One pass over a view. The view may be stale, so each decision has a guard."""
-
+class Round:  # One pass over a view. The view may be stale, so each decision has a guard.
     def __init__(self, client: Client, placer: Placer, view: View) -> None:
         self.client, self.placer, self.view = client, placer, view
         self.hosts = {row.key.removeprefix(b"host/"): row.pool for row in view.scan("host/")}
         self.boxes = {box.name: box for box in sandboxes(view, "agent/")}
         self.requests = {row.key.removeprefix(b"request/"): row for row in view.scan("request/")}
         self.reserved = {row.key.split(b"/", 2)[2]: row.allocations for row in view.scan("reserved/")}
-        self.jobs: dict[bytes, Job] = {}
-        for name, request in self.requests.items():
-            try:
-                self.jobs[name] = Job(**json.loads(request.value))
-            except (TypeError, ValueError, RecursionError) as error:
-                self.end(Transaction(), name, b"invalid: %a" % str(error)[:200])
+        parsed = {name: parse(request.value) for name, request in self.requests.items()}
+        self.jobs = {name: job for name, job in parsed.items() if isinstance(job, Job)}
+        for name in parsed.keys() - self.jobs.keys():
+            self.end(Transaction(), name, b"invalid: %a" % parsed[name])
 
     def end(self, transaction: Transaction, name: bytes, result: bytes) -> None:
         transaction.require_value(b"request/" + name, self.requests[name].value).delete(b"request/" + name)
@@ -96,8 +98,7 @@ class Round:
             if is_wanted and box.state.startswith(b"exit="):
                 self.end(box.change(None), name, box.state)
             elif not is_wanted and box.state != b"stopping":
-                commit(self.client, box.change(b"stopping", Job.grace))
-
+                commit(self.client, box.change(b"stopping", getattr(parse(box.spec), "grace", Job.grace)))
         # Add new hosts, and remove dead ones with their sandboxes, whose jobs then wait again.
         offers = {row.key.split(b"/")[1]: row for row in self.view.scan("agent/") if row.lease}
         for host in offers.keys() - self.hosts.keys():
@@ -127,8 +128,8 @@ class Round:
                     host, victims = self.choose_victims(name, pinned)
                     self.hosts.pop(host, None)  # Later jobs must choose other hosts.
             if call is None or host != pinned or (call.done() and time.monotonic() - since > RETRY_SECONDS):
-                if call and call.cancel():
-                    wait([call], LEASE_SECONDS)
+                if call:
+                    call.cancel()
                 since, call = time.monotonic(), self.place(name, host)
             elif name in self.reservers(host):  # Nothing can overtake the job there, so its victims may stop.
                 for box in victims:
@@ -180,7 +181,7 @@ class Round:
         for each in (each for box in staying for each in box.row.allocations):
             used[each.pool] += sum(each.amounts.values())
         gpus = sum(used[gpu.key] + job.shares <= 1000 for gpu in self.view.scan(b"gpu/%s/" % host))
-        suits = not pool.is_closed and job.model in ("", pool.labels["model"])
+        suits = not pool.is_closed and job.model in ("", pool.labels.get("model"))
         return suits and gpus >= job.gpus and used[b"host/" + host] + job.cpus <= pool.capacity["cpu"]
 
 

@@ -116,6 +116,8 @@ def test_jobs_run_within_quotas_and_survive_their_host(fleet: Fleet) -> None:
     for number, text in enumerate(["two CPUs", "[]", '{"command": "true", "cpus": 0.5}', '{"command": "\\u0000"}']):
         fleet.client.put(f"request/ml/{number}", text)
         assert fleet.result(f"ml/{number}").startswith("invalid: ")
+    fleet.client.put("request/ml/padded", '{"command": "true"}'.ljust(3 << 19))
+    assert "at most 8192 bytes" in fleet.result("ml/padded")
 
     fleet.submit("web/first", cpus=2)
     fleet.expect("web/first running on a")
