@@ -164,7 +164,8 @@ public final class Fitting {
       Arrays.fill(any, -1);
       any[1 + i] = 1;
       if (fleet().index(spec).first(any, null, Collections.emptySet(), _ -> true) == null) {
-        return "%s, but no machine%s has any %s".formatted(need, needs.eligible(), spec.dimensions().get(i));
+        return "%s, but no machine%s has any %s"
+            .formatted(need, needs.eligible(), spec.dimensions().get(i));
       }
     }
     return "%s, but no machine%s has that capacity".formatted(need, needs.eligible());

@@ -225,7 +225,9 @@ public final class MachineIndex {
   }
 
   private long measure(Gauge gauge, Machine machine) {
-    return gauge.isName() ? freeNames(gauge, machine) : offer(gauge, pools.devices(gauge.candidates(), machine));
+    return gauge.isName()
+        ? freeNames(gauge, machine)
+        : offer(gauge, pools.devices(gauge.candidates(), machine));
   }
 
   private double rank(Node node) {
@@ -234,7 +236,10 @@ public final class MachineIndex {
     return switch (spec.strategy().kind()) {
       case RANDOM -> (double) node.lot;
       case PACK -> dimension.isEmpty() ? stock.freeShare() : (double) stock.free(dimension);
-      case SPREAD -> dimension.isEmpty() ? -stock.freeShare() - freeDevices(node.machine) : (double) -stock.free(dimension);
+      case SPREAD ->
+          dimension.isEmpty()
+              ? -stock.freeShare() - freeDevices(node.machine)
+              : (double) -stock.free(dimension);
     };
   }
 
@@ -242,7 +247,10 @@ public final class MachineIndex {
   private double freeDevices(Machine machine) {
     return spec.view() != View.RESERVABLE
         ? 0
-        : spec.gauges().stream().filter(gauge -> !gauge.isName()).mapToDouble(gauge -> meanFreeShare(pools.devices(gauge.candidates(), machine))).sum();
+        : spec.gauges().stream()
+            .filter(gauge -> !gauge.isName())
+            .mapToDouble(gauge -> meanFreeShare(pools.devices(gauge.candidates(), machine)))
+            .sum();
   }
 
   private static double meanFreeShare(List<Stock> devices) {

@@ -111,9 +111,9 @@ final class Treap {
         tree.right = right.left;
         right.left = summed(tree);
         return summed(right);
- }
- }
- return raised(tree, node);
+      }
+    }
+    return raised(tree, node);
   }
 
   private static @Nullable Node delete(Node tree, Node node) {
@@ -124,8 +124,8 @@ final class Treap {
       tree.left = delete(Objects.requireNonNull(tree.left), node);
     } else {
       tree.right = delete(Objects.requireNonNull(tree.right), node);
- }
- return tree;
+    }
+    return tree;
   }
 
   private static @Nullable Node join(@Nullable Node low, @Nullable Node high) {
