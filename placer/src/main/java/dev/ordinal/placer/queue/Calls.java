@@ -118,10 +118,10 @@ public final class Calls {
     reservations.read(call, now);
   }
 
-  /** Most calls share their needs with the one before. */
+  /** Most calls share their needs with the one before, which the host then decodes only once. */
   private void countNeeds(Request request) {
     for (Task task : request.tasks()) {
-      arrivingBytes += task.needs() == lastNeeds ? 0 : task.needs().bytes();
+      arrivingBytes += task.needs().equals(lastNeeds) ? 0 : task.needs().bytes();
       lastNeeds = task.needs();
     }
   }

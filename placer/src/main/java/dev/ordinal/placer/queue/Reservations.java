@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -68,7 +69,7 @@ final class Reservations {
     call.isBlocked = false;
     for (Key row : rows) {
       Version found = pools.read(row);
-      if (found != null && mark.equals(found.state().asValue()) && found.lease() > 0) {
+      if (found != null && Objects.equals(mark, found.state().asValue()) && found.lease() > 0) {
         parts.add(new Claim.Part(row, found.state().allocations(), found.lease()));
       } else {
         parts.add(new Claim.Part(row, List.of(), 0));

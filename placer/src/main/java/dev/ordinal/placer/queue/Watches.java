@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -53,7 +54,7 @@ final class Watches {
     return switch (guard) {
       case Guard.Exists _ -> state.exists();
       case Guard.Absent _ -> !state.exists();
-      case Guard.ValueEquals(_, Value value) -> value.equals(state.asValue());
+      case Guard.ValueEquals(_, Value value) -> Objects.equals(value, state.asValue());
       case Guard.CounterAtLeast(_, long bound) ->
           state instanceof KeyState.Counter(long value, _) && value >= bound;
       case Guard.CounterAtMost(_, long bound) ->

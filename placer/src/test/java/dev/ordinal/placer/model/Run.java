@@ -178,7 +178,7 @@ final class Run {
   }
 
   private static boolean isRivals(@Nullable KeyState state) {
-    return state != null && Value.of("rival").equals(state.asValue());
+    return state != null && Objects.equals(Value.of("rival"), state.asValue());
   }
 
   private boolean mayBeEnding(Order order) {

@@ -126,7 +126,7 @@ final class CallBook {
     }
     Frame frame = new Frame();
     while (!frame.isFull() && !due.isEmpty()) {
-      write(due.remove(due.firstKey()), frame, codec, nowNanos);
+      write(due.pollFirstEntry().getValue(), frame, codec, nowNanos);
     }
     while (!frame.isFull() && !unsent.isEmpty()) {
       PlacementCall call = unsent.remove();

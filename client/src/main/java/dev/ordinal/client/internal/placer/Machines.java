@@ -106,8 +106,7 @@ final class Machines {
     if (task.machines() != null) {
       allowed.retainAll(Set.copyOf(task.machines().keys()));
     }
-    allowed.removeIf(filter.negate());
-    return allowed;
+    return allowed.stream().filter(filter).toList();
   }
 
   /** It begins at a random candidate, which decides among equal ranks. */

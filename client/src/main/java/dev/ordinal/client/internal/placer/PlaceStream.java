@@ -40,7 +40,7 @@ final class PlaceStream {
   private final ClientCall<PlaceFrame, PlaceReply> call;
   private final Opening opening;
   private final CallCodec codec = new CallCodec();
-  private final Runnable onReplaced = () -> abandon("another replica leads");
+  private final Runnable onReplaced = this::followLeader;
 
   private long heardNanos;
   private long replies;
@@ -194,5 +194,9 @@ final class PlaceStream {
     public void onClose(Status status, @Nullable Metadata trailers) {
       loop.later(() -> PlaceStream.this.onClose(status, trailers));
     }
+  }
+
+  private void followLeader() {
+    abandon("another replica leads");
   }
 }

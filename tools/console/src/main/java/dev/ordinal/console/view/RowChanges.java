@@ -46,9 +46,10 @@ final class RowChanges {
   }
 
   private static boolean contentsDiffer(@Nullable Row before, @Nullable Row after) {
-    return before == null || after == null
-        ? (before == null) != (after == null)
-        : !before.content().equals(after.content()) || before.isPool() != after.isPool();
+    if (before == null || after == null) {
+      return (before == null) != (after == null);
+    }
+    return !before.content().equals(after.content()) || before.isPool() != after.isPool();
   }
 
   private static @Nullable String allocations(Row row) {
