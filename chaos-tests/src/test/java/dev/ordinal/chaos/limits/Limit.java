@@ -13,6 +13,7 @@ import dev.ordinal.proto.store.v1.Demand;
 import dev.ordinal.proto.store.v1.Group;
 import dev.ordinal.proto.store.v1.KeepAliveRequest;
 import dev.ordinal.proto.store.v1.Label;
+import dev.ordinal.proto.store.v1.LabelPool;
 import dev.ordinal.proto.store.v1.LeaseGrpc;
 import dev.ordinal.proto.store.v1.OpenSession;
 import dev.ordinal.proto.store.v1.OpenSessionRequest;
@@ -74,6 +75,7 @@ record Limit(
         ofCommit("allocations of one row", 32, n -> demands(n, 1), 16_384),
         ofCommit("candidates", 16_384, n -> demands(1, n), MILLIONS),
         ofCommit("bytes of the key and the capacity of a pool", 2_048, Limit::pool, 3 * MIB),
+        ofCommit("labels of pools", 65_536, Limit::poolLabels, MILLIONS),
         ofCommit("labels", 16, Limit::labels, MILLIONS),
         ofCommit("label bytes", 1_024, Limit::label, 3 * MIB),
         new Limit("session name bytes", 128, StoreGrpc.getOpenSessionMethod(), Limit::session, MIB),
@@ -220,6 +222,14 @@ record Limit(
         Wire.together(
             Wire.field(Operation.KEY_FIELD_NUMBER, text(keyBytes)),
             Wire.field(Operation.CREATE_POOL_FIELD_NUMBER, Wire.EMPTY)));
+  }
+
+  private static byte[] poolLabels(int n) {
+    return operation(
+        Wire.together(
+            Wire.field(Operation.KEY_FIELD_NUMBER, text(1)),
+            Wire.field(
+                Operation.LABEL_POOL_FIELD_NUMBER, empty(LabelPool.LABELS_FIELD_NUMBER, n))));
   }
 
   private static byte[] labels(int n) {

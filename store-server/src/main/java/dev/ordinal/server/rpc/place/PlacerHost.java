@@ -1,5 +1,6 @@
 package dev.ordinal.server.rpc.place;
 
+import com.google.common.util.concurrent.AtomicLongMap;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ordinal.consensus.core.Ballot;
 import dev.ordinal.consensus.core.ReplicaView;
@@ -26,7 +27,6 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -50,8 +50,7 @@ public final class PlacerHost implements AutoCloseable {
   /** Of all terms. A new one begins only when no earlier one can commit any more. */
   long commitsUnderWay;
 
-  /** By the ordinal of their status. */
-  final AtomicLongArray answers = new AtomicLongArray(Answer.Status.values().length);
+  final AtomicLongMap<Answer.Status> answers = AtomicLongMap.create();
 
   private final long originNanos = System.nanoTime();
   private final Queue<Runnable> inbox = new ConcurrentLinkedQueue<>();
@@ -122,7 +121,7 @@ public final class PlacerHost implements AutoCloseable {
 
   /** How many calls have got an answer with {@code status}. */
   public long answers(Answer.Status status) {
-    return answers.get(status.ordinal());
+    return answers.get(status);
   }
 
   void publish(Figures latest) {

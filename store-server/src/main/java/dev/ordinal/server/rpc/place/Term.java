@@ -264,7 +264,7 @@ final class Term {
       if (stream != null && !client.isClosed()) {
         List<Answer> sure = new ArrayList<>();
         for (Answer answer : client.takeAnswers()) {
-          host.answers.incrementAndGet(answer.status().ordinal());
+          host.answers.incrementAndGet(answer.status());
           (isAboutState(answer)
                   ? unconfirmed.computeIfAbsent(stream, _ -> new ArrayList<>())
                   : sure)
@@ -322,7 +322,7 @@ final class Term {
       }
     });
     AccessPolicy rules = host.backend.access().policy();
-    if (rules != checkedRules) {
+    if (!rules.equals(checkedRules)) {
       checkedRules = rules;
       byClient.keySet().forEach(intake::checkAgain);
     }

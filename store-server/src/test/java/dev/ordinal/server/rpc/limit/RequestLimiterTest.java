@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 class RequestLimiterTest {
   /** More than any limit on a list. */
-  private static final int MANY = 20_000;
+  private static final int MANY = 70_000;
 
   private final RequestLimiter intake = new RequestLimiter(2_048);
 
