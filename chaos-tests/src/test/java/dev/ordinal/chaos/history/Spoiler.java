@@ -273,6 +273,7 @@ final class Spoiler {
     long next = sound.journal().size() + 1L;
     return sound.journal().stream()
         .filter(entry -> !entry.id().equals(JournalEntry.ENDED))
+        .filter(entry -> !PlacerJudge.isInChargeOf(entry, sound))
         .map(entry -> {
           List<JournalEntry> journal = new ArrayList<>(sound.journal());
           journal.add(new JournalEntry(next, entry.id(), entry.effects()));
