@@ -96,7 +96,9 @@ public final class PoolJudge {
       }
     }
     byPool.forEach((key, held) -> {
-      Kind kind = anomaly(pools.get(key), held, exempt.contains(key));
+      // The placer's pools have reservations. PlacerJudge holds its tasks to the capacity.
+      boolean mayOvercommit = exempt.contains(key) || key.startsWith(PlacerJudge.KEYS);
+      Kind kind = anomaly(pools.get(key), held, mayOvercommit);
       if (kind != null) {
         anomalies.add(
             new Anomaly(
