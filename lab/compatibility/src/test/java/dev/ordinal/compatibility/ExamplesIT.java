@@ -68,11 +68,12 @@ class ExamplesIT {
     return block.language().equals("java") && !block.text().startsWith("package ");
   }
 
-  /** Programs with a docstring are copies of files in examples, which have their own tests. */
+  /** Programs with a docstring or a queue are copies of files in examples, with their own tests. */
   private static boolean isPython(Page.Block block) {
     return block.language().equals("python")
         && block.text().contains("from ordinal.store ")
-        && !block.text().contains("\"\"\"");
+        && !block.text().contains("\"\"\"")
+        && !block.text().contains("client.scan(\"job/\")");
   }
 
   private static boolean isTransaction(Page.Block block) {
