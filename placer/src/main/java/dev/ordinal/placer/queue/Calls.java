@@ -121,7 +121,7 @@ public final class Calls {
   /** Most calls share their needs with the one before, which the host then decodes only once. */
   private void countNeeds(Request request) {
     for (Task task : request.tasks()) {
-      arrivingBytes += task.needs().equals(lastNeeds) ? 0 : task.needs().bytes();
+      arrivingBytes += Objects.equals(task.needs(), lastNeeds) ? 0 : task.needs().bytes();
       lastNeeds = task.needs();
     }
   }
