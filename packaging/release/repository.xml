@@ -67,6 +67,7 @@
       <publish module="store-server"/>
       <publish module="consensus"/>
       <publish module="journal"/>
+      <publish module="placer"/>
       <publish module="store-local"/>
       <publish module="cluster-manager" folder="cluster/manager"/>
       <publish module="agent" folder="cluster/agent"/>
