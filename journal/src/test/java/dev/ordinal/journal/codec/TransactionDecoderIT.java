@@ -98,12 +98,15 @@ class TransactionDecoderIT {
   }
 
   @Test
-  void whatProtobufWritesIsReadInOnePass() throws IOException {
+  void whatIsEncodedIsWhatProtobufWritesAndIsReadInOnePass() throws IOException {
     RandomCommands commands = new RandomCommands(new Random(SEED), 7, true);
     for (int order = 0; order < 1_000; order++) {
       for (Command command : commands.next(order)) {
         if (command instanceof Command.Submit) {
-          assertThat(TransactionDecoder.decode(CommandEncoder.encode(command))).isEqualTo(command);
+          byte[] encoded = CommandEncoder.encode(command);
+          assertThat(TransactionDecoder.decode(encoded)).isEqualTo(command);
+          assertThat(dev.ordinal.proto.store.v1.Command.parseFrom(encoded).toByteArray())
+              .isEqualTo(encoded);
         }
       }
     }
