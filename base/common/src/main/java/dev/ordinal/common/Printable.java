@@ -32,7 +32,12 @@ public final class Printable {
 
   /** {@code bytes} read as UTF-8; those that are not are shown one by one. */
   public static String of(byte[] bytes) {
-    return of(decoded(bytes));
+    for (byte each : bytes) {
+      if (each <= ' ' || each == 0x7F || each == '\\') {
+        return of(decoded(bytes));
+      }
+    }
+    return new String(bytes, StandardCharsets.US_ASCII);
   }
 
   /** Escapes the first {@code bytesMax} bytes at most, cut at a grapheme boundary. */
