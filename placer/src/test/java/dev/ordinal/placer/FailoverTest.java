@@ -12,6 +12,7 @@ import dev.ordinal.journal.outcome.Placement;
 import dev.ordinal.journal.retention.RetentionChange;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.Stamp;
 import dev.ordinal.placer.queue.Answer;
 import dev.ordinal.placer.rig.Caller;
 import dev.ordinal.placer.rig.Leader;
@@ -91,6 +92,30 @@ class FailoverTest {
 
     assertThat(caller.status(lost)).isEqualTo(EXISTS);
     assertThat(caller.status(won)).isEqualTo(PLACED);
+  }
+
+  @Test
+  void aReceiptCountsOnlyIfItsCallerHasCommittedIt() {
+    long call = caller.place(task("task/web", "cpu=1"));
+    Command forged = leader.plan().getFirst().command();
+    Outcome _ = store.apply(new Command.Stamped(forged, new Stamp(1, "rival"), 0));
+
+    failOver(caller).pass(Placer.TAKEOVER_MILLIS);
+
+    assertThat(caller.status(call)).isEqualTo(EXISTS);
+  }
+
+  @Test
+  void theOutcomeIsUnknownInAStoreThatIsBehindItsClient() {
+    leader.settle();
+    long call = caller.place(task("task/web", "cpu=1"));
+    Store restored = new Store();
+
+    Leader next = Leader.takingOver(restored, 0);
+    next.reconnect(caller);
+    next.settle();
+
+    assertThat(caller.status(call)).isEqualTo(UNKNOWN);
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.ordinal.client.Demand;
 import dev.ordinal.client.Guard;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
+import dev.ordinal.client.Lease;
 import dev.ordinal.client.MachineDemand;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.PlacementRequest;
@@ -144,6 +145,18 @@ class PlacerWaitingIT extends PlacerFixture {
 
     assertThat(taken.join()).matches(PlacementResult::exists);
     assertThat(guarded.join().status()).isEqualTo(PlacementResult.Status.REFUSED);
+  }
+
+  @Test
+  void aWaitEndsWithALeaseThatItNamesThoughThatLeaseHasNoKeys() {
+    occupyMachines(8);
+    Lease lease = client.lease(Duration.ofHours(1));
+    var leased = placer.place(task("leased", 1).tenure(Tenure.leased(lease)), PATIENT);
+    awaitWaiting(1);
+
+    lease.close();
+
+    assertThat(leased.join().status()).isEqualTo(PlacementResult.Status.REFUSED);
   }
 
   @Test

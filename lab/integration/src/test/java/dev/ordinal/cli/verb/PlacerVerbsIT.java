@@ -9,12 +9,14 @@ import static org.awaitility.Awaitility.await;
 import dev.ordinal.cli.OrdinalMain;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.PlacementRequest;
 import dev.ordinal.client.PlacementWait;
 import dev.ordinal.client.Placer;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.client.admin.AccessRule;
 import dev.ordinal.testbed.PlainJvm;
 import dev.ordinal.testbed.Program;
 import java.nio.file.Path;
@@ -200,6 +202,46 @@ class PlacerVerbsIT {
     assertThat(run("shop", 0, place)).isEqualTo("placed shop/t on node/b");
     assertThat(run("shop", 1, "waiting")).contains("read");
     assertThat(run("shop", 0, "waiting shop/")).isEqualTo("no call waits");
+  }
+
+  @Test
+  void aReservationEndsWhenItsCallerLosesTheRightToIt() {
+    run(0, "place old --size cpu=5 --on node/a");
+    store.grant("rash", "rash/", WRITE);
+    store.grant("rash", "node/", ALLOCATE);
+    PlacementRequest large =
+        PlacementRequest.of(Key.of("rash/t"), Value.of(""), Amounts.of("cpu", 8))
+            .on(Key.of("node/a"));
+    Key reservation = Key.of("rash/held/rash/t");
+    try (OrdinalClient rash = store.as("rash").build()) {
+      PlacementWait wait = PlacementWait.upTo(Duration.ofHours(1)).reserving(Key.of("rash/held/"));
+      var call = rash.placer(List.of(Key.of("node/"))).place(large, wait);
+      await().until(() -> client.snapshot().get(reservation).isPresent());
+
+      store.revoke("rash", "rash/", WRITE);
+
+      assertThatThrownBy(call::join).hasMessageContaining("write");
+      await().until(() -> client.snapshot().get(reservation).isEmpty());
+    }
+  }
+
+  @Test
+  void aListingShowsOfAnotherCallerOnlyWhatTheReaderMayRead() {
+    run(0, "place old --size cpu=5 --on node/a");
+    store.grant("guest", "task/", AccessRule.Right.READ);
+    PlacementRequest large =
+        PlacementRequest.of(Key.of("task/large"), Value.of(""), Amounts.of("cpu", 8));
+    try (Placer placer = client.placer(List.of(Key.of("node/a")))) {
+      var _ = placer.place(large, PlacementWait.upTo(Duration.ofHours(1)).reserving(HELD));
+      await().until(() -> run(0, "waiting --json").contains("[{\"text\":\"node/a\"}]"));
+
+      assertThat(run("guest", 0, "waiting task/"))
+          .contains("task/large", "capacity that you may not read")
+          .doesNotContain("boss", "node/a");
+      store.grant("guest", "node/", AccessRule.Right.READ);
+      assertThat(run("guest", 0, "waiting task/")).contains("node/a").doesNotContain("boss");
+    }
+    await().until(() -> client.snapshot().scan(KeyRange.prefix("held/")).findAny().isEmpty());
   }
 
   @Test
