@@ -211,17 +211,29 @@ public final class Placer {
     return pools.order();
   }
 
+  /** Whether commits are under way. */
+  public boolean hasRound() {
+    return round != null;
+  }
+
+  /** Ends the round if its results are known, which answers its calls. Returns whether it did. */
+  public boolean endRound() {
+    Round last = round;
+    if (last == null || !last.isOverAt(pools.order())) {
+      return false;
+    }
+    round = null;
+    pausedUntil = last.end(planner) ? now + BUSY_PAUSE_MILLIS : pausedUntil;
+    answeredThrough = pools.order();
+    return true;
+  }
+
   /** Ends the round if its results are known, and plans the next. Returns what to submit. */
   public List<Commit> advance() {
     List<Commit> commits = new ArrayList<>();
     planner.renewals().forEach(renewal -> commits.add(new Commit(null, renewal, _ -> {})));
-    Round last = round;
-    if (last != null) {
-      if (!last.isOverAt(pools.order())) {
-        return commits;
-      }
-      round = null;
-      pausedUntil = last.end(planner) ? now + BUSY_PAUSE_MILLIS : pausedUntil;
+    if (hasRound() && !endRound()) {
+      return commits;
     }
     answeredThrough = pools.order();
     recalling.forEach(stream -> stream.recall.read(pools.order()));

@@ -68,7 +68,9 @@ final class CallDecoder {
               .formatted(Request.ID_MAX, Long.toUnsignedString(call.getId())));
     }
     List<Task> tasks = new ArrayList<>(call.getTasksCount());
+    int listBytes = 0;
     for (PlaceTask task : call.getTasksList()) {
+      listBytes += task.getNeeds().getMachines().getSerializedSize();
       lists.remember(task.getNeeds().getMachines());
       tasks.add(task(task, lists));
     }
@@ -81,10 +83,6 @@ final class CallDecoder {
     Key reservations =
         call.getReservationPrefix().isEmpty() ? null : key(call.getReservationPrefix());
     Wait wait = new Wait(call.getWaitMillis(), call.getPriority(), reservations, call.getTurn());
-    int listBytes =
-        call.getTasksList().stream()
-            .mapToInt(task -> task.getNeeds().getMachines().getSerializedSize())
-            .sum();
     return new Request(tasks, affinity, wait, call.getSerializedSize() - listBytes);
   }
 

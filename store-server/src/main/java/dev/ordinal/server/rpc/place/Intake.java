@@ -79,9 +79,10 @@ final class Intake {
   }
 
   /**
-   * Takes the next frame of {@code stream}. Throws {@link RequestFailure} if the stream must end.
+   * Takes the next frame of {@code stream}, and returns the number of its calls. Throws {@link
+   * RequestFailure} if the stream must end.
    */
-  void take(PlaceStream stream) {
+  int take(PlaceStream stream) {
     PlaceFrame frame = parse(stream.takeFrame());
     Client client = stream.client;
     if (frame.hasOpening() != (client == null)) {
@@ -92,7 +93,7 @@ final class Intake {
       stream.client = open(stream, frame.getOpening());
       // Its calls must wait until the placer has looked for their earlier placements.
       stream.returnFrame(frame.toBuilder().clearOpening().build().toByteArray());
-      return;
+      return 0;
     }
     for (PlaceCall call : frame.getCallsList()) {
       submit(stream, client, call);
@@ -104,6 +105,7 @@ final class Intake {
         placer.withdraw(client, withdrawal.getId());
       }
     }
+    return frame.getCallsCount();
   }
 
   private static PlaceFrame parse(byte[] bytes) {

@@ -52,6 +52,7 @@ final class Term {
   private final Placer placer;
   private final Intake intake;
   private final NamedLeases leases;
+  private final Gathering gathering = new Gathering();
   private final Set<PlaceStream> streams = new LinkedHashSet<>();
   private final Map<Client, PlaceStream> byClient = new HashMap<>();
 
@@ -134,14 +135,29 @@ final class Term {
       hasAll = event == null;
       recordsOf(event, placer.order()).forEach(placer::observe);
     }
-    placer.advance().forEach(this::submit);
-    answer();
+    long advanceAt = advance();
     if (now >= tickAt) {
       tick();
     }
     boolean hasMore =
         !hasAll || (!placer.isBehind() && attended.stream().anyMatch(this::isReadable));
-    return hasMore ? now : Math.min(tickAt, placer.nextAdvanceAt());
+    return hasMore ? now : Math.min(tickAt, advanceAt);
+  }
+
+  /** Returns when to do so again. */
+  private long advance() {
+    if (placer.endRound()) {
+      gathering.answered(answer(), now);
+    }
+    boolean isHeld = gathering.holds(now);
+    if (!isHeld) {
+      if (!placer.hasRound()) {
+        gathering.planned(now);
+      }
+      placer.advance().forEach(this::submit);
+    }
+    int _ = answer();
+    return isHeld ? gathering.until() : placer.nextAdvanceAt();
   }
 
   private boolean isReadable(PlaceStream stream) {
@@ -153,7 +169,7 @@ final class Term {
     try {
       while (!stream.hasEnded() && !placer.isBehind() && isReadable(stream)) {
         boolean isNew = stream.client == null;
-        intake.take(stream);
+        gathering.arrive(intake.take(stream));
         if (isNew) {
           opened(stream, Objects.requireNonNull(stream.client));
         }
@@ -257,7 +273,9 @@ final class Term {
     }
   }
 
-  private void answer() {
+  /** Returns how many answers it has sent. */
+  private int answer() {
+    int sent = 0;
     Map<PlaceStream, List<Answer>> unconfirmed = new LinkedHashMap<>();
     for (Client client : placer.takeNotified()) {
       PlaceStream stream = byClient.get(client);
@@ -274,12 +292,14 @@ final class Term {
         if (!sure.isEmpty() || !turns.isEmpty()) {
           stream.send(sure, turns, placer.answeredThrough(client));
         }
+        sent += sure.size();
         attendIfDrained(stream);
       }
     }
     if (!unconfirmed.isEmpty()) {
       confirm(unconfirmed);
     }
+    return sent;
   }
 
   /** A leader that has been replaced without knowing it would give these from an old state. */
