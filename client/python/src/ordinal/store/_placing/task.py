@@ -105,6 +105,10 @@ class Task:
             raise TypeError(f"the size of {key!r} is {size!r}; give amounts such as {{'cpu': 2}}")
         if isinstance(machines, Data):
             raise TypeError(f"the machines of {key!r} are {machines!r}; give a list of keys")
+        if not isinstance(selector, str):
+            raise TypeError(f"the selector of {key!r} is {selector!r}; give a text such as 'zone=a,gpu'")
+        if isinstance(also, Demand):
+            raise TypeError(f"also of {key!r} is one demand; give a list of them")
         self.key = encode(key)
         self.size = {name: amount for name, each in size.items() if (amount := checked_amount(name, each))}
         self._machines = None if machines is None else tuple(dict.fromkeys(map(encode, machines)))

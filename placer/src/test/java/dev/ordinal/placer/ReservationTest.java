@@ -9,6 +9,7 @@ import dev.ordinal.journal.pool.Amounts;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.transaction.Demand;
 import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.transaction.Value;
@@ -181,6 +182,8 @@ class ReservationTest {
     leader.settle();
     assertThat(store.rows(RESERVATIONS).values())
         .containsExactly(new KeyState.Stored(Value.of("foreign")));
+    assertThat(leader.placer.list(KeyRange.EVERYTHING, 1).entries().getFirst().lacks())
+        .contains("reserves nothing while another row has its key");
 
     store.delete(RESERVATIONS + "task/large");
     leader.settle();

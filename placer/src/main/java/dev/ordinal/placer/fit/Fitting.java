@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The searches for one gang. Each leaves the pools as it found them. */
@@ -132,16 +133,21 @@ public final class Fitting {
     if (gang.size() > 1) {
       return "together, the %d tasks exceed what they can get with %s".formatted(gang.size(), ask);
     }
-    boolean isMissing =
-        !ask.isName()
-            && ask.candidates().stream()
-                .map(pools::find)
-                .noneMatch(each -> each != null && each.isPool());
-    return "%s needs %s, %s"
-        .formatted(
-            tasks.getFirst().key(),
-            ask,
-            isMissing ? "which is not a pool" : "which exceeds the capacity");
+    String need = "%s needs %s".formatted(tasks.getFirst().key(), ask);
+    List<Stock> found =
+        ask.candidates().stream()
+            .flatMap(key -> Stream.ofNullable(pools.find(key)))
+            .filter(Stock::isPool)
+            .toList();
+    if (!ask.isName() && found.isEmpty()) {
+      return need + ", which is not a pool";
+    }
+    Sight empty = Sight.of(View.EMPTY);
+    return ask.size().names().stream()
+        .filter(name -> found.stream().allMatch(pool -> pool.available(name, empty) == 0))
+        .findFirst()
+        .map(name -> "%s, which has no %s".formatted(need, name))
+        .orElse(need + ", which exceeds the capacity");
   }
 
   private String neverSeated(List<Task> tasks) {
@@ -152,7 +158,7 @@ public final class Fitting {
     Needs needs = gang.tasks().getFirst();
     String need = "%s needs %s".formatted(tasks.getFirst().key(), needs);
     if (fleet().size() == 0) {
-      return need + ", but the placer's prefixes have no pool";
+      return "%s, but there is no pool under %s".formatted(need, gang.prefixes());
     }
     IndexSpec spec = IndexSpec.of(needs, View.EMPTY, gang.affinity()).withoutNames();
     if (fleet().index(spec).size() == 0) {
@@ -168,7 +174,16 @@ public final class Fitting {
             .formatted(need, needs.eligible(), spec.dimensions().get(i));
       }
     }
-    return "%s, but no machine%s has that capacity".formatted(need, needs.eligible());
+    boolean mayLackSlash =
+        needs.local().stream()
+            .filter(ask -> !ask.isName())
+            .flatMap(ask -> ask.candidates().stream())
+            .anyMatch(each -> each.texts().getLast().isEmpty());
+    return "%s, but no machine%s has that capacity%s"
+        .formatted(
+            need,
+            needs.eligible(),
+            mayLackSlash ? "; end a template with / to name all pools under it" : "");
   }
 
   /** What a call waits for, in words. */

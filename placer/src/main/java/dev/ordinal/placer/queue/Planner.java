@@ -230,7 +230,11 @@ public final class Planner {
     if (line == null || line.parking == null) {
       return "its turn";
     }
-    return new Fitting(pools, line.gang()).describe(line.parking.lack(), call.request.key());
+    String lack = new Fitting(pools, line.gang()).describe(line.parking.lack(), call.request.key());
+    return call.isBlocked
+        ? "%s; it reserves nothing while another row has its key under %s"
+            .formatted(lack, call.request.waits().reservations())
+        : lack;
   }
 
   private void keepUp(long now) {

@@ -28,6 +28,12 @@ public record Task(Key key, NewRow row, Needs needs, Alternative writes, List<Ke
     require("preferred machines of a task", preferred.size(), 0, PREFERRED_MAX);
     int allocations = needs.allocations() + (row.prefix() == null ? 0 : 1);
     require("allocations of a task", allocations, 1, Limits.DEMANDS_MAX);
+    Template prefix = row.prefix();
+    if (prefix != null && prefix.texts().getLast().isEmpty() && key.bytes()[0] != '/') {
+      throw new IllegalArgumentException(
+          "the row's prefix %s would run into the key %s; end it with a separator such as /"
+              .formatted(prefix, key));
+    }
   }
 
   static void require(String what, long value, long least, long most) {

@@ -129,11 +129,26 @@ class PlacerVerbsIT {
         "--strategy pack --spread-over zone; leave out --strategy pack",
         "--devices gpu/{name}/; --devices needs amounts",
         "--names 2:port/{name}; must be from 1 to 1",
+        "memory=4; join amounts with commas",
+        "--under run/{name}; end it with a separator",
         "v --value-template w; not both",
         "--under {nonsense}/; is not a placeholder"
       })
   void aWrongOptionIsExplained(String options, String explanation) {
     assertThat(run(2, "place t --size cpu=1 " + options)).contains(explanation);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "--machines nodes/; no pool under [nodes/]",
+        "--quota quota/shop:memory=1; which has no memory",
+        "--quota quota/shop:cpu=7; which exceeds the capacity",
+        "--devices gpu/{name}:shares=1; end a template with /"
+      })
+  void aTaskThatNeverFitsIsToldWhy(String options, String explanation) {
+    assertThat(run(1, "place t --size cpu=1 " + options)).contains(explanation);
   }
 
   @Test
@@ -201,7 +216,7 @@ class PlacerVerbsIT {
     assertThat(run("shop", 2, place + " --wait 1h --reserve held/")).contains("held/");
     assertThat(run("shop", 0, place)).isEqualTo("placed shop/t on node/b");
     assertThat(run("shop", 1, "waiting")).contains("read");
-    assertThat(run("shop", 0, "waiting shop/")).isEqualTo("no call waits");
+    assertThat(run("shop", 0, "waiting shop/")).isEqualTo("no call waits for a task under shop/");
   }
 
   @Test

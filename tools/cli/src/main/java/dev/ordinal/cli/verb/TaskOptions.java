@@ -22,6 +22,7 @@ final class TaskOptions {
   /** A key may have colons, but amounts have none. */
   private static final Pattern WITH_AMOUNTS = Pattern.compile("(?s)(.+):([^:]*=[^:]*)");
 
+  private static final Pattern AMOUNTS = Pattern.compile("(,?[\\w./-]+=[0-9]+)++,?");
   private static final Pattern WITH_COUNT = Pattern.compile("(?s)([0-9]{1,9}):(.*)");
   private static final Pattern STRATEGY = Pattern.compile("random|(pack|spread)(?::(.+))?");
 
@@ -103,6 +104,12 @@ final class TaskOptions {
   PlacementRequest request(Key key, @Nullable String value) {
     if (value != null && valueTemplate != null) {
       throw new IllegalArgumentException("give VALUE or --value-template, not both");
+    }
+    if (value != null && AMOUNTS.matcher(value).matches()) {
+      throw new IllegalArgumentException(
+          ("'%s' would be the row's value; join amounts with commas, as in --size cpu=2,memory=4,"
+                  + " or give such a value with --value-template")
+              .formatted(value));
     }
     PlacementRequest request =
         PlacementRequest.of(key, Value.of(value == null ? "" : value), Amounts.parse(size))

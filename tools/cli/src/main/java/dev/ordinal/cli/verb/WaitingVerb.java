@@ -79,7 +79,7 @@ public final class WaitingVerb extends StoreVerb {
     }
     out.flush();
     if (waiting.total() == 0) {
-      store.say("no call waits");
+      store.say("no call waits" + (prefix.isEmpty() ? "" : " for a task under " + Key.of(prefix)));
     } else if (waiting.total() > calls.size()) {
       String remedy = most < WaitingCalls.LIMIT_MAX ? "raise --limit or give" : "give";
       store.say(
