@@ -5,6 +5,7 @@ import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.catalog.ProviderRows;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.VolumeHomes;
 import dev.ordinal.manager.model.Confinement;
@@ -118,8 +119,11 @@ public final class Workloads {
               .filter(service -> service.isOfNewest(task))
               .filter(service -> VolumeHomes.binding(seen, service).isEmpty())
               .map(service ->
-                  ServiceDemand.of(service, definition)
-                      .rulesWith(FeatureRows.of(seen, service, task.startedBy())));
+                  ProviderRows.restrict(
+                      seen,
+                      ServiceDemand.of(service, definition)
+                          .rulesWith(FeatureRows.of(seen, service, task.startedBy())),
+                      Stream.ofNullable(task.setup().capacityProviderName()).toList()));
       case GANG, DAEMON -> Optional.empty();
     };
   }

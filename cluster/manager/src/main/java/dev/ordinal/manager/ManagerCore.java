@@ -44,6 +44,7 @@ import dev.ordinal.manager.remote.VerbCall;
 import dev.ordinal.manager.secrets.SecretReader;
 import dev.ordinal.manager.timers.Autoscaler;
 import dev.ordinal.manager.timers.HostGrants;
+import dev.ordinal.manager.timers.LoadAttributes;
 import dev.ordinal.manager.timers.Timers;
 import java.net.URI;
 import java.security.SecureRandom;
@@ -74,6 +75,7 @@ public final class ManagerCore implements AutoCloseable {
   private final RequestHandlers handlers;
   private final RequestLog log;
   private final LiveUse use;
+  private final LiveUse ownUse;
   private final Realm realm;
   private final Duration stoppedKept;
   private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
@@ -138,6 +140,7 @@ public final class ManagerCore implements AutoCloseable {
         CommandCall.KIND,
         new CommandService(verbs, Suppliers.memoize(() -> new EcsApi(site)), usage));
     this.use = new ClusterUse(store, agents, others == null ? agents::useAt : others);
+    this.ownUse = sessions::use;
     this.schedulers = new SessionTable(store, realm, use);
     this.handlers =
         new RequestHandlers(site, new AgentServices(agents, channels), schedulers, log, keys);
@@ -167,6 +170,12 @@ public final class ManagerCore implements AutoCloseable {
     Archiver archiver = new Archiver(store);
     repeat("archiver", Archiver.PAUSE, () -> archive(archiver));
     repeat("autoscaler", TaskUsage.Samples.PAUSE, new Autoscaler(store, use)::tick);
+    repeat(
+        "load",
+        LoadAttributes.PAUSE,
+        logging(
+            "the load of instances could not be published",
+            new LoadAttributes(store, ownUse)::tick));
   }
 
   /** Starts to delete old records of who did what. A simulation is too short for that. */

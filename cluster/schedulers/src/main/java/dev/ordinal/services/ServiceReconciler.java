@@ -12,6 +12,7 @@ import dev.ordinal.manager.catalog.DrainTag;
 import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.catalog.ReservationRows;
+import dev.ordinal.manager.catalog.ServiceProviders;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
@@ -196,7 +197,7 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
       } else if (storage.updateHomes(served, situation, events)) {
         return Revisit.NEXT;
       }
-      ServiceDemand demand = ServiceRecords.demand(seen, service);
+      ServiceDemand demand = new ServiceProviders(seen, managed).demand();
       DeploymentMonitor monitor =
           new DeploymentMonitor(
               situation.health(), facts::version, arn -> seen.definition(arn).isPresent());
@@ -212,7 +213,9 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
               served,
               this::need,
               situation.atCeiling(refusal(demand).isPresent()));
-      if (!plan.starts().isEmpty() && tasks.beginHour(seen, service)) {
+      if (!plan.starts().isEmpty() && situation.awaitsLoad(service, demand.rules())) {
+        return Revisit.SOON;
+      } else if (!plan.starts().isEmpty() && tasks.beginHour(seen, service)) {
         return Revisit.NEXT;
       }
       TargetPlan targets = traffic.plan(own, plan.stops(), situation);
@@ -337,8 +340,7 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
           && !managed.service().isDaemon()
           && situation.features().rebalances()
           && !situation.homes().bind(managed.service())
-          && new ZoneBalance(ServiceRecords.demand(seen, managed.service()), situation)
-              .isUneven(own);
+          && new ZoneBalance(new ServiceProviders(seen, managed).demand(), situation).isUneven(own);
     }
 
     /** Whether neither time nor the tasks of others can call for another step. */

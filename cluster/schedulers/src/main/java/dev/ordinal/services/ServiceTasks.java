@@ -12,6 +12,8 @@ import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.FeatureRows;
+import dev.ordinal.manager.catalog.ProviderRows;
+import dev.ordinal.manager.catalog.ServiceProviders;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.model.CapacityProviderStrategy;
 import dev.ordinal.manager.model.Confinement;
@@ -27,6 +29,7 @@ import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.services.plan.Starts;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -56,49 +59,71 @@ public record ServiceTasks(Engine engine, InstantSource clock, ServicePreemption
   public List<String> start(
       Catalog seen, ManagedService managed, Starts starts, int others, Shares shares) {
     Service service = managed.service();
-    TaskTemplate tasks = template(seen, managed, starts.deployment());
-    Where where = LeavingTasks.where(seen, managed, tasks);
-    Stream<NewTask> wanted =
-        switch (starts) {
-          case Starts.Anywhere(_, int count) ->
-              free(seen, service, "")
-                  .skip(others)
-                  .limit(count)
-                  .filter(shares::has)
-                  .map(id -> new NewTask(tasks, id, where));
-          case Starts.OneOnEach(_, List<String> instances) ->
-              instances.stream()
-                  .filter(instance -> takesTasks(seen, service, instance))
-                  .filter(instance -> shares.has(service.serviceArn() + instance))
-                  .map(instance ->
-                      new NewTask(
-                          tasks,
-                          free(seen, service, instance + "/").findFirst().orElseThrow(),
-                          new Where.On(List.of(instance))));
-        };
     Round round = engine.round(service.clusterName());
     Predicate<Catalog> isWanted = isWanted(seen, managed);
     Arrival arrival = preemption.arrival(service.clusterName(), service.group());
     int placed = 0;
-    for (Iterator<NewTask> rest = wanted.iterator(); placed < STARTS_MAX && rest.hasNext(); ) {
-      boolean isBlocked =
-          round
-                  .offer(
-                      WorkItem.of(rest.next())
-                          .onlyIf(isWanted)
-                          .usingReservation(service.group())
-                          .arrivedAt(arrival))
-                  .orElse(null)
-              instanceof ItemResult.Blocked;
-      placed += isBlocked ? 0 : 1;
-      if ((isBlocked && starts instanceof Starts.Anywhere) || hasChanged(seen, service)) {
-        break;
+    for (Stream<NewTask> wanted : wanted(seen, managed, starts, others, shares)) {
+      boolean goesOn = true;
+      for (Iterator<NewTask> rest = wanted.iterator();
+          goesOn && placed < STARTS_MAX && rest.hasNext(); ) {
+        boolean isBlocked =
+            round
+                    .offer(
+                        WorkItem.of(rest.next())
+                            .onlyIf(isWanted)
+                            .usingReservation(service.group())
+                            .arrivedAt(arrival))
+                    .orElse(null)
+                instanceof ItemResult.Blocked;
+        placed += isBlocked ? 0 : 1;
+        goesOn = !(isBlocked && starts instanceof Starts.Anywhere) && !hasChanged(seen, service);
       }
     }
     return round.finish().stream()
         .map(each -> each.item().name())
         .filter(id -> engine.store().latest().hasTask(service.clusterName(), id))
         .toList();
+  }
+
+  /** Returns the tasks of each capacity provider apart, so that a full one holds up no other. */
+  private List<Stream<NewTask>> wanted(
+      Catalog seen, ManagedService managed, Starts starts, int others, Shares shares) {
+    Service service = managed.service();
+    List<Stream<NewTask>> all = new ArrayList<>();
+    int earlier = others;
+    for (ServiceProviders.Batch batch : batches(seen, managed, starts)) {
+      TaskTemplate tasks = template(seen, managed, starts.deployment(), batch.providers());
+      Where where = LeavingTasks.where(seen, managed, tasks);
+      all.add(
+          switch (starts) {
+            case Starts.Anywhere _ ->
+                free(seen, service, "")
+                    .skip(earlier)
+                    .limit(batch.count())
+                    .filter(shares::has)
+                    .map(id -> new NewTask(tasks, id, where));
+            case Starts.OneOnEach(_, List<String> instances) ->
+                instances.stream()
+                    .filter(instance -> takesTasks(seen, service, instance))
+                    .filter(instance -> shares.has(service.serviceArn() + instance))
+                    .map(instance ->
+                        new NewTask(
+                            tasks,
+                            free(seen, service, instance + "/").findFirst().orElseThrow(),
+                            new Where.On(List.of(instance))));
+          });
+      earlier += batch.count();
+    }
+    return all;
+  }
+
+  private static List<ServiceProviders.Batch> batches(
+      Catalog seen, ManagedService managed, Starts starts) {
+    ServiceProviders providers = new ServiceProviders(seen, managed);
+    return starts instanceof Starts.Anywhere
+        ? providers.next(starts.deployment(), starts.count())
+        : List.of(new ServiceProviders.Batch(providers.all(starts.deployment()), starts.count()));
   }
 
   /** An instance that has returned since {@code seen} may still run the task that seems missing. */
@@ -128,23 +153,25 @@ public record ServiceTasks(Engine engine, InstantSource clock, ServicePreemption
     Service service = managed.service();
     int count = Math.min(STARTS_MAX, all.stream().mapToInt(Starts::count).sum());
     for (Starts starts : all) {
-      TaskTemplate tasks = template(seen, managed, starts.deployment());
-      Predicate<Catalog> isWanted = isWanted(seen, managed);
-      boolean isBlocked =
-          switch (starts) {
-            case Starts.Anywhere _ ->
-                preemption.reserve(
-                    tasks,
-                    starts.count(),
-                    isWanted.and(now ->
-                        free(seen, service, "")
-                            .limit(count)
-                            .noneMatch(id -> now.hasTask(service.clusterName(), id))));
-            case Starts.OneOnEach(_, List<String> instances) ->
-                preemption.reserveOn(tasks, instances, isWanted);
-          };
-      if (isBlocked) {
-        return;
+      for (ServiceProviders.Batch batch : batches(seen, managed, starts)) {
+        TaskTemplate tasks = template(seen, managed, starts.deployment(), batch.providers());
+        Predicate<Catalog> isWanted = isWanted(seen, managed);
+        boolean isBlocked =
+            switch (starts) {
+              case Starts.Anywhere _ ->
+                  preemption.reserve(
+                      tasks,
+                      batch.count(),
+                      isWanted.and(now ->
+                          free(seen, service, "")
+                              .limit(count)
+                              .noneMatch(id -> now.hasTask(service.clusterName(), id))));
+              case Starts.OneOnEach(_, List<String> instances) ->
+                  preemption.reserveOn(tasks, instances, isWanted);
+            };
+        if (isBlocked) {
+          return;
+        }
       }
     }
   }
@@ -201,7 +228,8 @@ public record ServiceTasks(Engine engine, InstantSource clock, ServicePreemption
         .filter(id -> !seen.hasTask(cluster, id));
   }
 
-  private static TaskTemplate template(Catalog seen, ManagedService managed, String deployment) {
+  private static TaskTemplate template(
+      Catalog seen, ManagedService managed, String deployment, List<String> providers) {
     Service service = managed.service();
     ServiceSettings settings = managed.settings();
     ServiceRevision.Template revision = managed.revision(deployment).template();
@@ -218,7 +246,11 @@ public record ServiceTasks(Engine engine, InstantSource clock, ServicePreemption
         new TaskOptions(
             revision.effectiveLaunchType(),
             revision.platformVersion(),
-            CapacityProviderStrategy.chosen(revision.capacityProviderStrategy()).orElse(null),
+            Stream.concat(
+                    providers.stream(),
+                    CapacityProviderStrategy.names(revision.capacityProviderStrategy()).stream())
+                .findFirst()
+                .orElse(null),
             settings.enableExecuteCommand(),
             network == null ? List.of() : network.subnets(),
             network == null ? List.of() : network.securityGroups(),
@@ -229,8 +261,11 @@ public record ServiceTasks(Engine engine, InstantSource clock, ServicePreemption
     return TaskTemplate.of(
             service.clusterName(),
             definition,
-            ServiceDemand.of(service, definition)
-                .rulesWith(FeatureRows.of(seen, service, deployment)),
+            ProviderRows.restrict(
+                seen,
+                ServiceDemand.of(service, definition)
+                    .rulesWith(FeatureRows.of(seen, service, deployment)),
+                providers),
             deployment)
         .with(options)
         .with(ServiceRecords.entitlement(seen, service));

@@ -3,6 +3,7 @@ package dev.ordinal.manager.api;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.catalog.ProviderRows;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.EcsException;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,20 +23,28 @@ record AttributeCalls(ApiContext site) {
 
   record Several(List<Attribute> attributes) {}
 
+  private interface Edit {
+    ContainerInstance apply(Draft draft, ContainerInstance instance, List<Attribute> attributes);
+  }
+
   Several put(Change asked, ApiRequest request) {
-    return change(asked, ContainerInstance::withAttributes);
+    return change(
+        asked,
+        (draft, instance, attributes) -> {
+          ProviderRows.noteAttributes(draft, attributes);
+          return instance.withAttributes(attributes);
+        });
   }
 
   Several delete(Change asked, ApiRequest request) {
     return change(
         asked,
-        (instance, attributes) ->
+        (_, instance, attributes) ->
             instance.withoutAttributes(attributes.stream().map(Attribute::name).toList()));
   }
 
   /** Changes all targets, or none. */
-  private Several change(
-      Change asked, BiFunction<ContainerInstance, List<Attribute>, ContainerInstance> change) {
+  private Several change(Change asked, Edit change) {
     List<Attribute> attributes = ApiRequest.given(asked.attributes(), "attributes", CHANGED_MAX);
     SortedMap<String, List<Attribute>> byTarget = new TreeMap<>();
     for (Attribute attribute : attributes) {
@@ -48,7 +56,7 @@ record AttributeCalls(ApiContext site) {
         site.change(draft -> {
           String cluster = draft.activeCluster(asked.cluster());
           byTarget.forEach((id, each) ->
-              draft.put(cluster, id, change.apply(instance(draft, cluster, id), each)));
+              draft.put(cluster, id, change.apply(draft, instance(draft, cluster, id), each)));
           return attributes;
         }));
   }

@@ -3,10 +3,12 @@ package dev.ordinal.manager.api;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ProviderRows;
 import dev.ordinal.manager.model.CapacityProvider;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Kept;
+import dev.ordinal.manager.model.ManagedScaling;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.ResourceName;
 import dev.ordinal.manager.model.Tag;
@@ -44,6 +46,7 @@ record CapacityProviderCalls(ApiContext site) {
         throw EcsException.invalid(
             "autoScalingGroupProvider is an object of at most %d characters.", GROUP_LENGTH_MAX);
       }
+      ManagedScaling.check(group);
       return group;
     }
   }
@@ -57,6 +60,7 @@ record CapacityProviderCalls(ApiContext site) {
     }
     CapacityProvider created = CapacityProvider.of(site.realm(), name, asked.group());
     List<Tag> tags = Tags.checked(asked.tags());
+    Catalog seen = site.store().current();
     site.store()
         .update(draft -> {
           ResourceName resource = ResourceName.ofCapacityProvider(name);
@@ -75,6 +79,7 @@ record CapacityProviderCalls(ApiContext site) {
                 STORED_MAX);
           }
           draft.put(created);
+          ProviderRows.noteNew(draft, seen, name);
           draft.setTags(resource, tags);
         });
     return new One(Described.of(created, site.store().latest(), true));
@@ -112,6 +117,7 @@ record CapacityProviderCalls(ApiContext site) {
             }
           }
           draft.delete(provider);
+          ProviderRows.noteDeleted(draft, provider.name());
           return Described.of(provider.deleted(), draft, true);
         }));
   }

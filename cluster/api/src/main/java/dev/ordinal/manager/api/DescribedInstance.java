@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.model.Attachment;
+import dev.ordinal.manager.model.CapacityProvider;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Quarantine;
 import dev.ordinal.manager.model.Resource;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 record DescribedInstance(
     @JsonUnwrapped ContainerInstance instance,
     long version,
+    @Nullable String capacityProviderName,
     boolean agentConnected,
     List<Resource> remainingResources,
     int runningTasksCount,
@@ -65,6 +67,7 @@ record DescribedInstance(
     return new DescribedInstance(
         state.instance().described(),
         state.version(),
+        CapacityProvider.in(state.instance().attributes()).orElse(null),
         state.agentConnected(),
         state.remainingResources(),
         state.count(TaskStatus.RUNNING),

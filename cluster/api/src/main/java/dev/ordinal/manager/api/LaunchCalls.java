@@ -94,31 +94,60 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
         ApiRequest.orEmpty(asked.placementStrategy()).stream()
             .allMatch(strategy -> "random".equals(strategy.type()));
     Premises premises = new Premises(isRandom ? site.store().latest() : site.store().current());
-    TaskTemplate tasks;
-    List<String> ids;
+    List<LaunchPart> parts;
     try {
-      tasks = template(asked, request.rights(), premises);
-      ids = ids(asked, count, request, premises);
+      parts = parts(asked, count, request, premises, premises);
     } catch (EcsException perhapsOutdated) {
       return Optional.empty();
     }
+    if (parts.size() > 1) {
+      return Optional.empty();
+    }
+    TaskTemplate tasks = parts.getFirst().tasks();
     List<Tag> tags = tasks.options().tags();
     return requests
-        .tryStart(premises, tasks, ids)
+        .tryStart(premises, tasks, parts.getFirst().ids())
         .map(started -> started.stream().map(task -> DescribedTask.of(task, tags)).toList())
         .map(described -> new TaskCalls.Tasks(described, List.of()));
   }
 
   private TaskCalls.Tasks run(Run asked, int count, ApiRequest request) {
     Catalog seen = site.store().current();
+    List<LaunchPart> parts = parts(asked, count, request, seen, Archive.including(seen));
+    List<TaskCalls.Tasks> answers =
+        parts.stream().map(part -> run(asked, part, seen, parts.size() == 1)).toList();
+    return new TaskCalls.Tasks(
+        answers.stream().flatMap(each -> each.tasks().stream()).toList(),
+        answers.stream().flatMap(each -> each.failures().stream()).toList());
+  }
+
+  /** Checks the request, and divides its tasks. {@code known} has those of earlier requests. */
+  private List<LaunchPart> parts(
+      Run asked, int count, ApiRequest request, Catalog seen, Catalog known) {
     TaskTemplate tasks = template(asked, request.rights(), seen);
-    List<String> ids = ids(asked, count, request, Archive.including(seen));
+    return LaunchPart.of(
+        seen,
+        tasks,
+        strategy(asked, tasks.cluster(), seen),
+        ids(asked, count, request, known),
+        isGang(asked));
+  }
+
+  private static List<CapacityProviderStrategy> strategy(Run asked, String cluster, Catalog seen) {
+    return seen.settings(cluster)
+        .strategyFor(TaskCalls.launchType(asked.launchType()), asked.capacityProviderStrategy());
+  }
+
+  private TaskCalls.Tasks run(Run asked, LaunchPart part, Catalog seen, boolean isWhole) {
+    TaskTemplate tasks = part.tasks();
+    List<String> ids = part.ids();
     boolean together = isGang(asked);
     if (mayWait(tasks, seen)) {
       return runOrWait(asked, tasks, ids, together);
     }
     TaskRequests.Started started = requests.start(tasks, ids, together);
-    if (started.tasks().isEmpty()
+    if (isWhole
+        && started.tasks().isEmpty()
         && started.unplaced().stream()
             .allMatch(each -> each.instances().isEmpty() && each.refusal() == null)) {
       throw EcsException.invalid("No Container Instances were found in your cluster.");
@@ -299,13 +328,13 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
     }
     List<Tag> inherited =
         seen.inheritedTags(cluster, null, definition, from, asked.enableECSManagedTags());
-    String launchType = TaskCalls.launchType(asked.launchType());
-    List<CapacityProviderStrategy> strategy =
-        seen.settings(cluster).strategyFor(launchType, asked.capacityProviderStrategy());
     return new TaskOptions(
-        launchType,
+        TaskCalls.launchType(asked.launchType()),
         text(asked.platformVersion(), "platformVersion"),
-        CapacityProviderStrategy.chosen(strategy).orElse(null),
+        strategy(asked, cluster, seen).stream()
+            .findFirst()
+            .map(CapacityProviderStrategy::name)
+            .orElse(null),
         asked.enableExecuteCommand(),
         network(asked, "subnets"),
         network(asked, "securityGroups"),

@@ -7,6 +7,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.FeatureRows;
+import dev.ordinal.manager.catalog.ProviderRows;
 import dev.ordinal.manager.catalog.StoreErrors;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Cluster;
@@ -161,6 +162,7 @@ record Registration(ApiContext site) {
   private static String store(Draft draft, Register asked, String newId, ContainerInstance fresh) {
     String cluster = draft.activeCluster(asked.cluster());
     String id = known(draft, cluster, asked).orElse(newId);
+    ProviderRows.noteAttributes(draft, fresh.attributes());
     ResourceName name = ResourceName.ofInstance(cluster, id);
     draft.setTags(name, Tags.with(draft.tags(name), ApiRequest.orEmpty(asked.tags())));
     // If this request is a retry, the first one has created the instance.

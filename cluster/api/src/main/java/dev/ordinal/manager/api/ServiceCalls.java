@@ -199,6 +199,7 @@ record ServiceCalls(ApiContext site) {
     ManagedService managed =
         ManagedService.created(service, asked.settings(ServiceSettings.DEFAULTS), template);
     ServiceRules.check(managed, definition);
+    ServiceRules.checkLevel(draft, service);
     return managed;
   }
 
@@ -293,6 +294,9 @@ record ServiceCalls(ApiContext site) {
     }
     updated = updated.with(asked.settings(present.settings()));
     ServiceRules.check(updated, definition);
+    if (!updated.service().placementStrategy().equals(present.service().placementStrategy())) {
+      ServiceRules.checkLevel(draft, updated.service());
+    }
     boolean grows = updated.service().desiredCount() > present.service().desiredCount();
     if (deploys || (grows && ServiceAdmission.lacksLimits(rights, draft, present.service()))) {
       ServiceAdmission admission =

@@ -1,8 +1,12 @@
 package dev.ordinal.manager.api;
 
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Versions;
+import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.ManagedService;
+import dev.ordinal.manager.model.PlacementStrategy;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Service.LoadBalancer;
 import dev.ordinal.manager.model.ServiceDetails;
@@ -53,6 +57,14 @@ final class ServiceRules {
     template.serviceRegistries().forEach(registry -> check(registry, definition));
     checkLength("load balancers, registries, capacity providers and network", template);
     checkLength("other settings", managed.settings());
+  }
+
+  /** Checks that all schedulers know the placement strategies of a service. */
+  static void checkLevel(Catalog seen, Service service) {
+    service.placementStrategy().stream()
+        .filter(PlacementStrategy::ranksByNumbers)
+        .forEach(each ->
+            Versions.require(seen, ClusterLevel.V0_10, "The placement strategy " + each.type()));
   }
 
   private static void checkLength(String what, Object part) {

@@ -7,6 +7,7 @@ import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.engine.work.Where;
 import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ProviderRows;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Entitlement;
@@ -23,7 +24,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A unit is one waiting task of {@code RunTask}, or those that must start together. */
 public final class WaitingUnit {
@@ -59,7 +62,7 @@ public final class WaitingUnit {
             rules.lookAtTasks() ? rules.group() : "",
             tasks.entitlement(),
             tasks.endMillis(new Moment(0)));
-    return TaskTemplate.id(parts.toString(), 0);
+    return TaskTemplate.id(parts + Objects.toString(tasks.options().capacityProviderName(), ""), 0);
   }
 
   public List<UnplacedTask> rows() {
@@ -123,8 +126,11 @@ public final class WaitingUnit {
     return new TaskTemplate(
         task.clusterName(),
         definition,
-        PlacementRules.of(
-            task.group(), definition, placement.constraints(), placement.strategies()),
+        ProviderRows.restrict(
+            seen,
+            PlacementRules.of(
+                task.group(), definition, placement.constraints(), placement.strategies()),
+            Stream.ofNullable(setup.capacityProviderName()).toList()),
         task.overrides(),
         task.startedBy(),
         false,

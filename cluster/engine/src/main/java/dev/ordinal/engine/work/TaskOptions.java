@@ -1,5 +1,6 @@
 package dev.ordinal.engine.work;
 
+import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.Attachment;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.CapacityProvider;
@@ -48,6 +49,20 @@ public record TaskOptions(
     return new TaskOptions(null, null, null, false, List.of(), List.of(), tags, null);
   }
 
+  /** Returns the options of tasks that go to this capacity provider. */
+  @Internal
+  public TaskOptions on(String provider) {
+    return new TaskOptions(
+        launchType,
+        platformVersion,
+        provider,
+        enableExecuteCommand,
+        subnets,
+        securityGroups,
+        tags,
+        request);
+  }
+
   /** Returns the options of a scheduler's task that has waited since this time. */
   public TaskOptions queuedAt(Moment time) {
     return new TaskOptions(
@@ -85,7 +100,9 @@ public record TaskOptions(
     return new TaskSetup(
         Objects.requireNonNullElse(launchType, onFargate ? "FARGATE" : "EC2"),
         platformVersion,
-        capacityProviderName,
+        capacityProviderName == null || onFargate
+            ? capacityProviderName
+            : CapacityProvider.in(host).orElse(capacityProviderName),
         named(host, "ecs.availability-zone").findFirst().map(Attribute::value).orElse(null),
         enableExecuteCommand || asked.has(WorkOption.ENABLE_EXECUTE_COMMAND),
         attachmentId == null

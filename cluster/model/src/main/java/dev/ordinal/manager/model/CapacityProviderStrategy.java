@@ -1,8 +1,11 @@
 package dev.ordinal.manager.model;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import dev.ordinal.common.Internal;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 
 /** One entry of a {@code capacityProviderStrategy}. */
 public record CapacityProviderStrategy(String capacityProvider, int weight, int base) {
@@ -10,11 +13,18 @@ public record CapacityProviderStrategy(String capacityProvider, int weight, int 
   private static final int WEIGHT_MAX = 1_000;
   private static final int BASE_MAX = 100_000;
 
+  /** The names become one expression of the cluster query language. */
+  private static final int NAMES_LENGTH_MAX = 1_500;
+
   /** Throws {@link EcsException} unless {@code strategy} is valid and uses only {@code known}. */
   public static void check(List<CapacityProviderStrategy> strategy, List<String> known) {
     if (strategy.size() > ENTRIES_MAX) {
       throw EcsException.invalid(
           "A capacity provider strategy has at most %d entries.", ENTRIES_MAX);
+    } else if (String.join("", names(strategy)).length() > NAMES_LENGTH_MAX) {
+      throw EcsException.invalid(
+          "The names in a capacity provider strategy have at most %d characters together.",
+          NAMES_LENGTH_MAX);
     }
     for (CapacityProviderStrategy each : strategy) {
       if (!known.contains(each.name())) {
@@ -29,14 +39,54 @@ public record CapacityProviderStrategy(String capacityProvider, int weight, int 
     }
   }
 
+  /** This many tasks go to the provider of this name. */
+  @Internal
+  public record Portion(String provider, int count) {}
+
   /**
-   * The provider that the tasks of {@code strategy} report: the one with the highest weight. All
-   * providers stand for the same instances, so tasks are not divided among them.
+   * Divides further tasks among the providers: first each gets its base, and then they get the rest
+   * in the ratio of their weights. The portions have the order of the strategy, and none is empty.
+   *
+   * @param present the provider of each task that exists already
    */
-  public static Optional<String> chosen(List<CapacityProviderStrategy> strategy) {
-    return strategy.stream()
-        .max(Comparator.comparingInt(CapacityProviderStrategy::weight))
-        .map(CapacityProviderStrategy::name);
+  @Internal
+  public static List<Portion> divide(
+      List<CapacityProviderStrategy> strategy, List<String> present, int count) {
+    if (strategy.size() <= 1) {
+      return names(strategy).stream()
+          .filter(_ -> count > 0)
+          .map(name -> new Portion(name, count))
+          .toList();
+    }
+    List<CapacityProviderStrategy> named =
+        strategy.stream()
+            .map(each -> new CapacityProviderStrategy(each.name(), each.weight, each.base))
+            .toList();
+    Multiset<String> all = HashMultiset.create(present);
+    Multiset<String> added = HashMultiset.create();
+    for (int task = 0; task < count; task++) {
+      String next =
+          Collections.min(named, Comparator.comparingDouble(each -> each.turn(all)))
+              .capacityProvider;
+      all.add(next);
+      added.add(next);
+    }
+    return names(strategy).stream()
+        .filter(added::contains)
+        .map(name -> new Portion(name, added.count(name)))
+        .toList();
+  }
+
+  /** The entry with the lowest number gets the next task, as in the method of Sainte-Laguë. */
+  private double turn(Multiset<String> tasks) {
+    int beyondBase = tasks.count(capacityProvider) - base;
+    return beyondBase < 0 ? -1 : (2.0 * beyondBase + 1) / weight;
+  }
+
+  /** The names of the providers of a strategy. */
+  @Internal
+  public static List<String> names(List<CapacityProviderStrategy> strategy) {
+    return strategy.stream().map(CapacityProviderStrategy::name).distinct().toList();
   }
 
   /** The name of the provider, which may be given as an ARN. */

@@ -4,6 +4,7 @@ import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.PlacementConstraint;
 import dev.ordinal.manager.model.PlacementStrategy;
+import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.scheduler.chain.Rules;
 import dev.ordinal.scheduler.chain.Strategy;
@@ -56,7 +57,8 @@ public final class PlacementRules {
                 "A placement constraint is of type distinctInstance or memberOf, not %s.", other);
       }
     }
-    List<Strategy> chain = strategies.stream().map(PlacementRules::strategy).toList();
+    List<Strategy> chain =
+        strategies.stream().map(each -> strategy(each, group.startsWith(Service.GROUP))).toList();
     int packing = chain.indexOf(new Strategy.LeastFragmented());
     if (packing >= 0 && (packing < chain.size() - 1 || chain.contains(new Strategy.AnyOfThem()))) {
       throw EcsException.invalid(
@@ -81,7 +83,7 @@ public final class PlacementRules {
   public static PlacementStrategy strategyNamed(String text) {
     String[] parts = text.split(":", 2);
     PlacementStrategy named = new PlacementStrategy(parts[0], parts.length > 1 ? parts[1] : null);
-    var _ = strategy(named);
+    var _ = strategy(named, false);
     return named;
   }
 
@@ -94,17 +96,25 @@ public final class PlacementRules {
     }
   }
 
-  private static Strategy strategy(PlacementStrategy strategy) {
+  private static Strategy strategy(PlacementStrategy strategy, boolean isOfService) {
+    if (strategy.ranksByNumbers() && !isOfService) {
+      throw EcsException.invalid(
+          "The placement strategy %s works only for services. Use a memberOf constraint, such"
+              + " as 'attribute:NAME < 5'.",
+          strategy.type());
+    }
     String field = strategy.field() == null ? "" : strategy.field();
     return switch (String.valueOf(strategy.type())) {
       case "random" -> new Strategy.AnyOfThem();
-      case "binpack" -> new Strategy.Binpack(amount(field));
+      case "binpack" -> new Strategy.Binpack(amount("binpack", field));
+      case "least-loaded" -> new Strategy.LeastLoaded(amount("least-loaded", field));
+      case "lowest", "highest" -> byNumber(field, "highest".equals(strategy.type()));
       case "least-fragmented" -> leastFragmented(field);
       case "spread" -> spread(field);
       case String other ->
           throw EcsException.invalid(
-              "A placement strategy is of type random, spread, binpack or least-fragmented,"
-                  + " not %s.",
+              "A placement strategy is of type random, spread, binpack, least-fragmented,"
+                  + " least-loaded, lowest or highest, not %s.",
               other);
     };
   }
@@ -116,13 +126,22 @@ public final class PlacementRules {
     return new Strategy.LeastFragmented();
   }
 
-  private static Strategy.Amount amount(String field) {
+  private static Strategy byNumber(String field, boolean highest) {
+    if (!field.startsWith(ATTRIBUTE)) {
+      throw EcsException.invalid(
+          "The field of the strategies lowest and highest is attribute:NAME, not '%s'.", field);
+    }
+    return new Strategy.ByNumber(
+        Attribute.of(field.substring(ATTRIBUTE.length()), null).checked().name(), highest);
+  }
+
+  private static Strategy.Amount amount(String type, String field) {
     return switch (field.toLowerCase(Locale.ROOT)) {
       case "cpu" -> Strategy.Amount.CPU;
       case "memory" -> Strategy.Amount.MEMORY;
       default ->
           throw EcsException.invalid(
-              "The field of a binpack strategy is cpu or memory, not '%s'.", field);
+              "The field of a %s strategy is cpu or memory, not '%s'.", type, field);
     };
   }
 

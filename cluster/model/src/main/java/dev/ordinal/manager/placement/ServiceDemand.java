@@ -2,6 +2,7 @@ package dev.ordinal.manager.placement;
 
 import static java.util.stream.Collectors.toCollection;
 
+import dev.ordinal.manager.model.CapacityProviderStrategy;
 import dev.ordinal.manager.model.PlacementStrategy;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.TaskDefinition;
@@ -25,8 +26,10 @@ import java.util.stream.Stream;
  *
  * @param need of the newest deployment
  * @param earlier the needs of older deployments that are still in use
+ * @param providers the capacity provider strategy of the newest deployment, if the rules follow it
  */
-public record ServiceDemand(Need need, Rules rules, List<Need> earlier) {
+public record ServiceDemand(
+    Need need, Rules rules, List<Need> earlier, List<CapacityProviderStrategy> providers) {
   /** The default strategies of services: spread over zones, spare GPUs, spread over instances. */
   private static final List<Strategy> EVENLY =
       List.of(
@@ -39,6 +42,12 @@ public record ServiceDemand(Need need, Rules rules, List<Need> earlier) {
 
   public ServiceDemand {
     earlier = List.copyOf(earlier);
+    providers = List.copyOf(providers);
+  }
+
+  /** Without capacity providers. */
+  public ServiceDemand(Need need, Rules rules, List<Need> earlier) {
+    this(need, rules, earlier, List.of());
   }
 
   /** Without older deployments. */
@@ -114,5 +123,15 @@ public record ServiceDemand(Need need, Rules rules, List<Need> earlier) {
     return instance.taskGroups().contains(rules.group())
         || Stream.concat(Stream.of(need), earlier.stream())
             .anyMatch(each -> instance.lacks(each).isEmpty());
+  }
+
+  /** Returns the demand with a capacity provider strategy, and the rules that follow from it. */
+  public ServiceDemand on(List<CapacityProviderStrategy> strategy, Rules restricted) {
+    return new ServiceDemand(need, restricted, earlier, strategy);
+  }
+
+  /** Returns whether the tasks are divided among several capacity providers. */
+  public boolean isDivided() {
+    return providers.size() > 1;
   }
 }

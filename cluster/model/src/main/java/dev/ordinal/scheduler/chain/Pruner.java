@@ -111,6 +111,10 @@ public final class Pruner {
               : host.instance.free().gpuMilli() + host.givenUp * need.gpu().totalMilli();
       case Strategy.SpareGpus() ->
           need.gpus() == 0 ? Long.signum(host.instance.free().gpuMilli()) : 0;
+      case Strategy.ByNumber number -> MeasuredLoad.rank(host.instance, number);
+      case Strategy.LeastLoaded(Strategy.Amount amount) ->
+          MeasuredLoad.load(host.instance, amount, host.parts.get(strategy).staying)
+              - (left(host, amount) - host.instance.free().of(amount));
       case Strategy.AnyOfThem _ -> 0;
     };
   }

@@ -62,7 +62,9 @@ public final class Ranking {
       List<Strategy> strategies = Scoring.deciding(rules);
       boolean countsTasks =
           rules.distinctInstance()
-              || strategies.stream().anyMatch(Strategy.Spread.class::isInstance);
+              || strategies.stream()
+                  .anyMatch(each ->
+                      each instanceof Strategy.Spread || each instanceof Strategy.LeastLoaded);
       String group = countsTasks ? rules.group() : "";
       return new Criteria(
           need, new Rules(group, rules.queries(), rules.distinctInstance(), strategies));

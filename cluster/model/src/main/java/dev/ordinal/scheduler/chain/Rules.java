@@ -54,7 +54,7 @@ public record Rules(
     return new Rules(other, queries, distinctInstance, strategies, sameAttribute);
   }
 
-  Rules and(InstanceQuery query) {
+  public Rules and(InstanceQuery query) {
     return new Rules(
         group,
         Stream.concat(queries.stream(), Stream.of(query)).toList(),

@@ -121,6 +121,9 @@ final class Scoring {
             case Strategy.SpreadOverInstances() -> staying(instance);
             case Strategy.Binpack(Strategy.Amount amount) -> instance.free().of(amount);
             case Strategy.SpareGpus() -> Long.signum(instance.free().gpuMilli());
+            case Strategy.ByNumber number -> MeasuredLoad.rank(instance, number);
+            case Strategy.LeastLoaded(Strategy.Amount amount) ->
+                MeasuredLoad.load(instance, amount, staying(instance));
             // Instances without the attribute come last.
             case Strategy.SpreadOverAttribute _, Strategy.AnyOfThem _, Strategy.Packing _ ->
                 Long.MAX_VALUE;

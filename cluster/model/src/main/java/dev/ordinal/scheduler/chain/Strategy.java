@@ -1,5 +1,7 @@
 package dev.ordinal.scheduler.chain;
 
+import dev.ordinal.common.Internal;
+
 /** One link of the chain: leaves those of the fitting instances that it likes best. */
 public sealed interface Strategy {
   /** Instances of the part of the cluster that has the fewest tasks of the group. */
@@ -19,6 +21,14 @@ public sealed interface Strategy {
    * memory beside free GPUs to others. It makes no difference to a task with GPUs.
    */
   record SpareGpus() implements Strategy {}
+
+  /** Those whose attribute is the lowest or the highest number. Those without one come last. */
+  @Internal
+  record ByNumber(String attribute, boolean highest) implements Strategy {}
+
+  /** Those on which the most of {@code amount} is unused, as {@link MeasuredLoad} knows it. */
+  @Internal
+  record LeastLoaded(Amount amount) implements Strategy {}
 
   /** One of them, each with equal chance. */
   record AnyOfThem() implements Strategy {}

@@ -19,6 +19,8 @@ record PlainPlanner(Collection<Instance> instances, Need need, Rules rules) {
         case Strategy.AnyOfThem() -> {
           return left;
         }
+        case Strategy.ByNumber _, Strategy.LeastLoaded _ ->
+            throw new IllegalArgumentException("PlacementByNumbersTest checks " + strategy);
         case Strategy.Packing _ -> {
           return left; // PackingTest checks which of them it takes.
         }

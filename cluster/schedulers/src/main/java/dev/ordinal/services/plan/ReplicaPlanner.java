@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toCollection;
 import static java.util.stream.Collectors.toList;
 
 import com.google.common.base.Suppliers;
+import dev.ordinal.manager.model.CapacityProviderStrategy;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.placement.ServiceDemand;
@@ -16,7 +17,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,6 +35,8 @@ import java.util.stream.Stream;
  * healthy tasks are replaced from the one before.
  */
 final class ReplicaPlanner {
+  private static final int WORTH_MAX = 4;
+
   private final Service service;
   private final UnhealthyTasks unhealthy;
   private final ServiceDemand demand;
@@ -309,7 +314,32 @@ final class ReplicaPlanner {
         current.stream()
             .filter(task -> !situation.isProtected(task) || health.isHealthy(task))
             .toList();
-    return leaving(counted, counted.size() - wanted);
+    long surplus = counted.size() - wanted;
+    return demand.isDivided()
+            && counted.stream()
+                .allMatch(task -> worth(task) == WORTH_MAX && !situation.isProtected(task))
+        ? beyondPortions(counted).limit(Math.clamp(surplus, 0, ServicePlan.STOPS_MAX)).toList()
+        : leaving(counted, surplus);
+  }
+
+  /** Chooses the tasks that their capacity providers have too many. */
+  private Stream<Task> beyondPortions(List<Task> tasks) {
+    Map<String, Integer> portions = new HashMap<>();
+    CapacityProviderStrategy.divide(demand.providers(), List.of(), service.desiredCount())
+        .forEach(each -> portions.put(each.provider(), each.count()));
+    return tasks.stream()
+        .collect(
+            groupingBy(
+                task -> String.valueOf(task.setup().capacityProviderName()),
+                TreeMap::new,
+                toList()))
+        .entrySet()
+        .stream()
+        .flatMap(each ->
+            leaving(
+                each.getValue(),
+                (long) each.getValue().size() - portions.getOrDefault(each.getKey(), 0))
+                .stream());
   }
 
   private List<Task> stoppable(List<Task> tasks) {
@@ -387,6 +417,6 @@ final class ReplicaPlanner {
     } else if (!situation.isHome(task)) {
       return 2;
     }
-    return isHealthy ? 4 : 3;
+    return isHealthy ? WORTH_MAX : 3;
   }
 }

@@ -3,9 +3,12 @@ package dev.ordinal.services.plan;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.network.DeploymentFeatures;
 import dev.ordinal.scheduler.chain.Instance;
+import dev.ordinal.scheduler.chain.MeasuredLoad;
+import dev.ordinal.scheduler.chain.Rules;
 import java.util.Collections;
 import java.util.Objects;
 import java.util.Set;
@@ -39,6 +42,8 @@ public record Situation(
     boolean isAtCeiling,
     DeploymentFeatures features,
     Homes homes) {
+  /** Instances whose tasks nobody measures never get a load. */
+  private static final long LOAD_WAIT_MILLIS = 10_000;
 
   public Situation {
     instances = Collections.unmodifiableSortedMap(instances);
@@ -187,5 +192,23 @@ public record Situation(
   /** Whether an instance has joined after {@code moment}, in milliseconds since 1970. */
   boolean hasJoinedAfter(long moment) {
     return instances.values().stream().anyMatch(each -> each.registeredAtMillis() > moment);
+  }
+
+  /**
+   * Whether a new deployment should wait for the load by which it ranks instances. Managers publish
+   * that only while a service needs it.
+   */
+  public boolean awaitsLoad(Service service, Rules rules) {
+    long age = now().millis() - service.deployments().getFirst().createdAt().millis();
+    return Math.abs(age) < LOAD_WAIT_MILLIS
+        && MeasuredLoad.amounts(rules).stream()
+            .map(MeasuredLoad::slack)
+            .anyMatch(slack ->
+                instances.values().stream()
+                    .filter(each ->
+                        each.isAgentConnected()
+                            && each.runningTasksCount()
+                                > each.groups().getOrDefault(rules.group(), 0))
+                    .anyMatch(each -> each.attribute(slack) == null));
   }
 }

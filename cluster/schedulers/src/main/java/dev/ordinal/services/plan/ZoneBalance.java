@@ -59,10 +59,11 @@ public record ZoneBalance(ServiceDemand demand, Situation situation) {
             .test(situation.instance(starting.getFirst()));
   }
 
-  /** With another first strategy, the service would not scale in by zone. */
+  /** With another first strategy, or several providers, the service would not scale in by zone. */
   private Predicate<Instance> isShort(List<Task> tasks) {
     boolean spreads =
-        demand.rules().strategies().indexOf(new Strategy.SpreadOverAttribute(ZONE)) == 0;
+        demand.rules().strategies().indexOf(new Strategy.SpreadOverAttribute(ZONE)) == 0
+            && !demand.isDivided();
     Multiset<String> zones = zones(tasks);
     int fullest =
         tasks.stream()
