@@ -36,7 +36,7 @@ final class WhyVerb extends Verb {
       paramLabel = "SERVICE|TASK",
       description =
           "A name, an ARN, or the beginning of a task's ID. A job's name works too,"
-              + " and so do daemon:NAME and scheduler:NAME.")
+              + " and so do daemon:NAME, scheduler:NAME and provider:NAME.")
   private String name = "";
 
   @Within(min = 0, max = 10_000)

@@ -21,6 +21,7 @@ import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.diagnosis.TaskDiagnosis;
 import dev.ordinal.manager.inspect.Inspector;
 import dev.ordinal.manager.inspect.JobWaits;
+import dev.ordinal.manager.inspect.PoolFindings;
 import dev.ordinal.manager.inspect.ReservationFindings;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.Moment;
@@ -189,7 +190,7 @@ public final class JobDiagnosis implements JobWaits {
         .orElse(Diagnosis.of(Diagnosis.Cause.STARTING, "Nothing is wrong so far."));
   }
 
-  /** Returns why a job would not fit its cluster even if nothing else ran; empty if it would. */
+  /** Returns why a job would not fit its cluster even if nothing else ran, and pools grew. */
   public static Optional<String> whyItNeverFits(Catalog seen, JobState state) {
     JobRequest request = state.job().request();
     return new JobResolver()
@@ -201,6 +202,7 @@ public final class JobDiagnosis implements JobWaits {
                 it.need(),
                 it.task().rules(),
                 request.gang() ? request.count() : 1))
+        .filter(_ -> !new PoolFindings(seen, request.cluster()).isHelped(state.job().group()))
         .map(WaitWords::line);
   }
 }

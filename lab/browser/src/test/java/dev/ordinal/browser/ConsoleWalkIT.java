@@ -9,11 +9,19 @@ import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.kit.SharingControl;
 import dev.ordinal.local.Leaders;
+import dev.ordinal.manager.capacity.MachinePool;
+import dev.ordinal.manager.capacity.PoolMachine;
+import dev.ordinal.manager.capacity.PoolState;
+import dev.ordinal.manager.catalog.MachinePoolRows;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Preemptor;
 import dev.ordinal.manager.share.Quota;
 import dev.ordinal.manager.share.Resources;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -87,6 +95,35 @@ class ConsoleWalkIT {
       cloud.replica(node).ifPresent(ProcessHandle::destroyForcibly);
       assertThat(browser.text()).contains(texts);
     });
+  }
+
+  @Test
+  void theClusterShowsTheMachinesAndDecisionsOfAPool() {
+    Moment now = new Moment(System.currentTimeMillis());
+    MachinePool pool =
+        new MachinePool(
+            "spot",
+            "default",
+            0,
+            3,
+            new MachinePool.Size(1_024, 512, 0, true, new TreeMap<>()),
+            600,
+            300);
+    PoolMachine machine = PoolMachine.booting(pool, 1, now);
+    cloud
+        .clusters()
+        .update(draft -> {
+          draft.put(
+              MachinePoolRows.POOLS,
+              "spot",
+              PoolState.of(pool, Optional.empty()).telling(List.of(MARKUP), now));
+          draft.put(MachinePoolRows.MACHINES, machine.name(), machine);
+        });
+
+    browser.open("/cluster");
+    check("Pool spot", "has 1 machine", "No server scales", machine.name(), "booting", MARKUP);
+
+    cloud.clusters().update(draft -> draft.delete(MachinePoolRows.POOLS, "spot"));
   }
 
   @Test

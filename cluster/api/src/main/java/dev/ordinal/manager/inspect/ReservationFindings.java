@@ -71,7 +71,9 @@ public record ReservationFindings(Catalog catalog, String cluster) {
       sentences.addAll(Objection.sentences(rules.apply(new Objections(catalog, cluster))));
       return new Diagnosis(found.cause(), sentences, found.output());
     }
-    Diagnosis all = withReservations(found, owner, reason, rules);
+    Diagnosis all =
+        new PoolFindings(catalog, cluster)
+            .addTo(withReservations(found, owner, reason, rules), owner, reason);
     return reason instanceof WaitReason.NoPlace || reason instanceof WaitReason.Failing
         ? withQuarantines(all)
         : all;

@@ -25,6 +25,7 @@ record WaitingItems(Catalog catalog, String cluster, Moment now) {
     return switch (text.substring(0, text.length() - name.length())) {
       case "" -> catalog.service(cluster, name).isPresent() ? Optional.empty() : job(name);
       case "job:" -> job(name);
+      case "provider:" -> Optional.of(new PoolFindings(catalog, cluster).diagnose(name, now));
       case "daemon:" ->
           daemon(name).map(found -> withPause(Entitlement.OF_DAEMON.scheduler(), found));
       case "scheduler:" ->

@@ -29,6 +29,11 @@ public final class Provided {
     return attribute + "=" + READY;
   }
 
+  /** Returns the attribute of an instance that provides this feature. */
+  public static Attribute ready(String attribute) {
+    return attribute(attribute, true);
+  }
+
   public static boolean by(ContainerInstance instance, String attribute) {
     return instance.attributes().contains(attribute(attribute, true));
   }

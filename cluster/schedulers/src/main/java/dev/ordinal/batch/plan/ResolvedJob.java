@@ -57,8 +57,9 @@ public record ResolvedJob(JobState state, ResolvedTask task) {
   public Stream<UnmetDemand.Tasks> demand() {
     Shape shape = shape(job().request().gang() ? Math.max(1, waiting()) : 1);
     return Stream.of(
-        new UnmetDemand.Tasks(shape, waiting(), false),
-        new UnmetDemand.Tasks(shape, state.count(JobTask.State.HELD) + state.paused(), true));
+        new UnmetDemand.Tasks(job().group(), shape, waiting(), false),
+        new UnmetDemand.Tasks(
+            job().group(), shape, state.count(JobTask.State.HELD) + state.paused(), true));
   }
 
   Shape shape(int together) {

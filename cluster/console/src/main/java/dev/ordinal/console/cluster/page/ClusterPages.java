@@ -53,6 +53,7 @@ public record ClusterPages(
     table.view("fleet", fleet::fleet);
     table.view("fleet-difference", fleet::difference);
     table.view("instance", fleet::instance);
+    table.view("machine-pools", fleet::pools);
     WorkPages work = new WorkPages(sources);
     table.view("services", work::services);
     table.view("services-difference", work::difference);

@@ -18,6 +18,7 @@ import dev.ordinal.manager.api.DefinitionRights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.GrantedRights;
 import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.inspect.PoolReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -49,6 +50,11 @@ record FleetPages(ClusterSources sources) {
             .filter(family -> rights.has(ClusterRight.READ_FAMILY, family))
             .toList(),
         fit.map(DefinitionFit::summary).orElse(null));
+  }
+
+  List<PoolReport> pools(ClusterRequest request) {
+    String cluster = request.readableCluster();
+    return PoolReport.all(sources.clusters().at(request.at()).catalog(), cluster);
   }
 
   Comparison difference(ClusterRequest request) {

@@ -5,6 +5,7 @@ import { change, linkHere } from '../core/route.js';
 import { useView } from '../core/view.js';
 import { InstancePanel } from './instance.js';
 import { Difference } from '../ui/difference.js';
+import { MachinePools } from '../ui/machine-pools.js';
 import { CellMap, pitchFor } from '../ui/map.js';
 import { Heading, badge, bar, card, choice, figure, meter, search, toneOf } from '../ui/parts.js';
 import { Empty, loaded, notice } from '../ui/states.js';
@@ -109,5 +110,6 @@ export function ClusterPage(page) {
       ? h(Fleet, { fleet, page })
       : card({}, h(Empty, { title: at ? 'No instances at this moment' : 'No instances' },
         at ? 'Move the slider to a later one.' : 'Run `./ordinal agent` on a machine to add it.')))),
+    h(MachinePools, { cluster, at }),
   ];
 }

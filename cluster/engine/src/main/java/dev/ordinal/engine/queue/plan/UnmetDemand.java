@@ -41,10 +41,10 @@ public final class UnmetDemand {
     SCHEDULER
   }
 
-  /** This many tasks of one shape wait. */
-  public record Tasks(Shape shape, int count, boolean isHeld) {
+  /** This many tasks of one shape wait. Their {@code owner} is as in {@link WaitingWork}. */
+  public record Tasks(String owner, Shape shape, int count, boolean isHeld) {
     public static Tasks of(WaitingWork work) {
-      return new Tasks(work.shape(), work.tasks(), false);
+      return new Tasks(work.owner(), work.shape(), work.tasks(), false);
     }
   }
 
