@@ -12,6 +12,7 @@ import dev.ordinal.node.folder.NodeDirOption;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.NodeSettings;
 import dev.ordinal.node.folder.Role;
+import dev.ordinal.node.pool.PoolFiles;
 import dev.ordinal.node.service.NodeProcess;
 import dev.ordinal.node.service.NodeService;
 import dev.ordinal.node.service.RunFiles;
@@ -152,6 +153,9 @@ final class ServiceVerbs {
           .defects()
           .orElse(List.of())
           .forEach(each -> notes.add("host: " + each));
+      PoolFiles.read(folder.providers(), folder.settings().cluster())
+          .mistakes()
+          .forEach(each -> notes.add("pool: " + each));
       BackupState.of(folder).ifPresent(backup -> notes.add(backup.text(Instant.now())));
       if (folder.bundle().saved().flatMap(KeyBundle::rotation).isPresent()) {
         notes.add("keys: a rotation is under way; 'ordinal node rotate' finishes it");

@@ -1,5 +1,6 @@
 package dev.ordinal.node.enrol;
 
+import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.node.folder.Endpoints;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.NodeSettings;
@@ -100,6 +101,11 @@ public final class Enrolment implements AutoCloseable {
       announced = present;
     }
     return PAUSE;
+  }
+
+  /** Lets a server add and remove disposable workers. Returns what ends that. */
+  public Runnable keepWorkers(ClusterStore store) {
+    return duties.orElseThrow().keepWorkers(store);
   }
 
   /** The addresses of the replicas. */

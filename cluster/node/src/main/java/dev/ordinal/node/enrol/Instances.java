@@ -9,7 +9,6 @@ import dev.ordinal.node.registry.MachineIdentity;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import tools.jackson.databind.JsonNode;
 
 /** Finds the container instances of machines, and changes them through the ECS API. */
 public record Instances(ManagerClient managers) {
@@ -47,25 +46,6 @@ public record Instances(ManagerClient managers) {
                 List.of(instance.id()),
                 "status",
                 "DRAINING"));
-  }
-
-  /** Stops one page of the tasks that should run there. */
-  void stopTasks(Instance instance) throws InterruptedException {
-    JsonNode page =
-        managers.call(
-            "ListTasks", Map.of("cluster", instance.cluster(), "containerInstance", instance.id()));
-    for (JsonNode task : page.path("taskArns")) {
-      var _ =
-          managers.call(
-              "StopTask",
-              Map.of(
-                  "cluster",
-                  instance.cluster(),
-                  "task",
-                  task.asString(),
-                  "reason",
-                  "Its machine leaves the cluster"));
-    }
   }
 
   void deregister(Instance instance) throws InterruptedException {

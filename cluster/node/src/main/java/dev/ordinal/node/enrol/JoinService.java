@@ -3,6 +3,7 @@ package dev.ordinal.node.enrol;
 import com.google.common.util.concurrent.RateLimiter;
 import dev.ordinal.client.ReadView;
 import dev.ordinal.client.admin.MemberList;
+import dev.ordinal.manager.capacity.PoolMachine;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.node.backup.LogEnd;
 import dev.ordinal.node.folder.Endpoints;
@@ -74,7 +75,7 @@ final class JoinService {
 
   Messages.Welcome join(Messages.Join request) {
     NodeSettings.requireName(request.name());
-    Tokens.Entry token = authorize(request);
+    Ticket ticket = authorize(request);
     Duration clockError = Duration.between(request.now(), Instant.now()).abs();
     if (clockError.compareTo(CLOCK_ERROR_MAX) > 0) {
       throw EcsException.client(
@@ -85,19 +86,19 @@ final class JoinService {
     if (isServer && Machines.predate(server.client().snapshot(), server.history())) {
       throw EcsException.client("the recovery still removes the lost servers; repeat this soon");
     }
+    Machine wanted =
+        new Machine(
+            request.name(),
+            Machine.idOf(request.machineKey()),
+            request.role(),
+            request.endpoints(),
+            ticket.cluster(),
+            isServer ? afterAllMembers() : 0,
+            isServer,
+            ticket.ephemeral());
+    JoinToken token = JoinToken.parse(request.token());
     Machine machine =
-        server
-            .tokens()
-            .admit(
-                JoinToken.parse(request.token()),
-                new Machine(
-                    request.name(),
-                    Machine.idOf(request.machineKey()),
-                    request.role(),
-                    request.endpoints(),
-                    token.cluster(),
-                    isServer ? afterAllMembers() : 0,
-                    isServer));
+        ticket.isOfPool() ? server.machines().add(wanted) : server.tokens().admit(token, wanted);
     server.grants().grant(machine);
     var _ = server.keys().current();
     AUDIT
@@ -117,9 +118,19 @@ final class JoinService {
         isServer ? Optional.of(forServer(machine)) : Optional.empty());
   }
 
-  private Tokens.Entry authorize(Messages.Join request) {
+  /** What a valid token says about the machine that joins with it. */
+  private record Ticket(String cluster, Optional<Duration> ephemeral, boolean isOfPool) {}
+
+  private Ticket authorize(Messages.Join request) {
     try {
-      return server.tokens().check(JoinToken.parse(request.token()), request.role(), Instant.now());
+      JoinToken token = JoinToken.parse(request.token());
+      Optional<PoolMachine> ordered =
+          server.tokens().poolMachine(token, request.role(), request.name(), Instant.now());
+      if (ordered.isPresent()) {
+        return new Ticket(ordered.get().cluster(), Optional.of(Machine.EPHEMERAL), true);
+      }
+      Tokens.Entry entry = server.tokens().check(token, request.role(), Instant.now());
+      return new Ticket(entry.cluster(), entry.ephemeral(), false);
     } catch (EcsException refusal) {
       if (refusalsLogged.tryAcquire()) {
         AUDIT

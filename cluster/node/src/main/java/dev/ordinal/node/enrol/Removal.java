@@ -1,7 +1,13 @@
 package dev.ordinal.node.enrol;
 
 import dev.ordinal.client.admin.MemberChange;
+import dev.ordinal.manager.catalog.Attribution;
+import dev.ordinal.manager.catalog.DirectStore;
 import dev.ordinal.manager.catalog.SnapshotCatalog;
+import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.history.ChangedResources;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Task;
 import dev.ordinal.node.folder.Role;
 import dev.ordinal.node.registry.Administrators;
 import dev.ordinal.node.registry.Machine;
@@ -10,9 +16,12 @@ import dev.ordinal.node.registry.Machines;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.UUID;
 
 /** Drains and removes a machine. Its row goes last, so any server can go on after a failure. */
 record Removal(ServerAccess server, Machine machine) {
+  private static final String LEAVES = Task.CUT_OFF + " because its machine leaves the cluster";
+
   /**
    * Does what can be done without waiting.
    *
@@ -53,6 +62,14 @@ record Removal(ServerAccess server, Machine machine) {
         true, "removed the %s %s".formatted(machine.role(), machine.name()));
   }
 
+  /** Removes a worker that is gone. Its tasks count as lost with it. */
+  void ofAbsent() throws InterruptedException {
+    // The first step may only drain it.
+    if (!advance(true, false).done() && !advance(true, false).done()) {
+      throw EcsException.client("somebody activates the instance of %s again", machine.name());
+    }
+  }
+
   /** Returns what the removal must wait for. */
   private Optional<String> drain(Instances.Instance instance, boolean force, boolean isAlive)
       throws InterruptedException {
@@ -67,12 +84,34 @@ record Removal(ServerAccess server, Machine machine) {
           : Optional.empty();
     }
     if (force) {
-      server.instances().stopTasks(instance);
+      interruptTasks(instance);
     }
     String advice =
         force ? "stopping them" : "they must end or move elsewhere, unless you give --force";
     return Optional.of(
         "tasks left on %s: %d; %s".formatted(machine.name(), instance.tasks(), advice));
+  }
+
+  /** Stops some tasks in the machine's name, for a reason that uses up no retry. */
+  private void interruptTasks(Instances.Instance instance) {
+    int _ =
+        new Attribution(
+                server.client(),
+                UUID.randomUUID().toString(),
+                () -> MachineIdentity.AGENT.of(machine.name()),
+                "node leave",
+                ChangedResources::of)
+            .serve(() ->
+                new DirectStore(server.client())
+                    .change(draft ->
+                        draft.changeSome(
+                            draft
+                                .tasksOn(Attribution.inCluster(instance.cluster()), instance.id())
+                                .stream()
+                                .map(Versioned::value)
+                                .filter(task -> !task.progress().isToStop())
+                                .toList(),
+                            (part, task) -> part.stop(instance.cluster(), task.id(), LEAVES))));
   }
 
   /** A worker that knows only the leaving server would never find the others. */

@@ -9,10 +9,12 @@ import dev.ordinal.client.admin.MemberList;
 import dev.ordinal.client.admin.Membership;
 import dev.ordinal.common.MachineRows;
 import dev.ordinal.http.HttpListener;
+import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.SnapshotCatalog;
 import dev.ordinal.manager.catalog.StoreErrors;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.scaler.Scaler;
 import dev.ordinal.node.backup.BackupDuty;
 import dev.ordinal.node.folder.Endpoints;
 import dev.ordinal.node.folder.KeyBundle;
@@ -84,6 +86,19 @@ final class ServerDuties implements AutoCloseable {
     if (Succession.isRecovered(server.history())) {
       notices.start();
     }
+  }
+
+  /** Begins to remove the ephemeral workers that are gone, and to scale the pools. */
+  Runnable keepWorkers(ClusterStore store) {
+    Routine removals =
+        new Routine(
+            "remove ephemeral workers", new EphemeralWorkers(server, store, this::seen)::review);
+    removals.start();
+    Scaler scaler = Scaler.start(store, new NodeDriver(server), server.settings().name());
+    return () -> {
+      removals.close();
+      scaler.close();
+    };
   }
 
   private Optional<ReadView> seen() {
@@ -231,7 +246,8 @@ final class ServerDuties implements AutoCloseable {
         settings.endpoints(),
         settings.cluster(),
         Machines.FOUNDER,
-        isJoining);
+        isJoining,
+        Optional.empty());
   }
 
   private void finishJoining(Machine own) throws InterruptedException {

@@ -63,6 +63,11 @@ public record NodeFolder(Path dir) {
     return dir.resolve("replica.conf");
   }
 
+  /** The folder in which the operator describes a server's machine pools. */
+  public Path providers() {
+    return dir.resolve("providers");
+  }
+
   /** The data directory of the agent. */
   public Path agent() {
     return dir.resolve("agent");

@@ -87,6 +87,10 @@ public final class ControlPlane implements AutoCloseable {
     FeatureRows.networkNewStore(store.client());
   }
 
+  ClusterStore store() {
+    return store;
+  }
+
   public int managerPort() {
     return manager.port();
   }

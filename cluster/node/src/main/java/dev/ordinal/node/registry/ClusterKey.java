@@ -92,7 +92,10 @@ public final class ClusterKey {
   }
 
   JoinToken newToken(Role role, Instant expiry, String pin) {
-    String id = HexFormat.of().toHexDigits(RANDOM.nextInt());
+    return token(role, HexFormat.of().toHexDigits(RANDOM.nextInt()), expiry, pin);
+  }
+
+  JoinToken token(Role role, String id, Instant expiry, String pin) {
     return new JoinToken(role, id, expiry, pin, derive("token", role, id, expiry.getEpochSecond()));
   }
 

@@ -2,6 +2,9 @@ package dev.ordinal.node.registry;
 
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.ReadView;
+import dev.ordinal.manager.capacity.PoolMachine;
+import dev.ordinal.manager.catalog.MachinePoolRows;
+import dev.ordinal.manager.catalog.SnapshotCatalog;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.node.folder.Role;
 import java.time.Duration;
@@ -13,6 +16,10 @@ import java.util.Optional;
 /** Makes, checks and revokes tokens. A token is valid only while it has its row. */
 public record Tokens(OrdinalClient client, ClusterKey key) {
   private static final int COUNT_MAX = 1_000;
+
+  /** It outlasts the record of a machine that never joins. */
+  private static final Duration POOL_TOKEN_LIFE = Duration.ofDays(3);
+
   private static final Rows<Entry> ROWS = new Rows<>("token", Entry.class);
 
   /** Ends the name of the row of a token with a limited number of uses. */
@@ -20,13 +27,23 @@ public record Tokens(OrdinalClient client, ClusterKey key) {
 
   /**
    * What a token allows. Its agents serve {@code cluster}. Without {@code uses}, any number of
-   * machines can join.
+   * machines can join. They get {@code ephemeral} as in {@link Machine}.
    */
-  public record Terms(Role role, String cluster, Duration life, Optional<Integer> uses) {}
+  public record Terms(
+      Role role,
+      String cluster,
+      Duration life,
+      Optional<Integer> uses,
+      Optional<Duration> ephemeral) {}
 
   /** A token without its secret. */
   public record Entry(
-      String id, Role role, String cluster, Instant expiry, Optional<Integer> usesLeft) {
+      String id,
+      Role role,
+      String cluster,
+      Instant expiry,
+      Optional<Integer> usesLeft,
+      Optional<Duration> ephemeral) {
     private String row() {
       return usesLeft.isPresent() ? id + LIMITED : id;
     }
@@ -41,7 +58,13 @@ public record Tokens(OrdinalClient client, ClusterKey key) {
     JoinToken token =
         key.newToken(terms.role(), now.plus(terms.life()).truncatedTo(ChronoUnit.SECONDS), pin);
     Entry entry =
-        new Entry(token.id(), terms.role(), terms.cluster(), token.expiry(), terms.uses());
+        new Entry(
+            token.id(),
+            terms.role(),
+            terms.cluster(),
+            token.expiry(),
+            terms.uses(),
+            terms.ephemeral());
     Rows.update(
         client,
         view -> {
@@ -108,7 +131,8 @@ public record Tokens(OrdinalClient client, ClusterKey key) {
                               known.role(),
                               known.cluster(),
                               known.expiry(),
-                              Optional.of(left - 1))));
+                              Optional.of(left - 1),
+                              known.ephemeral())));
             });
   }
 
@@ -118,6 +142,31 @@ public record Tokens(OrdinalClient client, ClusterKey key) {
    * @throws EcsException with the cause, if it admits no machine in this {@code role}
    */
   public Entry check(JoinToken token, Role role, Instant now) {
+    checkText(token, role, now);
+    return find(client.snapshot(), token.id())
+        .orElseThrow(() -> refusal(token, "was revoked", role));
+  }
+
+  /**
+   * Makes the token of a machine of a pool. It has the machine's ID, and the machine's record takes
+   * the place of its row.
+   */
+  public JoinToken createFor(PoolMachine machine, String pin, Instant now) {
+    return key.token(
+        Role.WORKER, machine.id(), now.plus(POOL_TOKEN_LIFE).truncatedTo(ChronoUnit.SECONDS), pin);
+  }
+
+  /**
+   * Returns the machine of this name, if the token was made for it. It throws as {@link #check}.
+   */
+  public Optional<PoolMachine> poolMachine(JoinToken token, Role role, String name, Instant now) {
+    checkText(token, role, now);
+    return new SnapshotCatalog(client.snapshot())
+        .on(MachinePoolRows.MACHINES, name)
+        .filter(machine -> role == Role.WORKER && machine.id().equals(token.id()));
+  }
+
+  private void checkText(JoinToken token, Role role, Instant now) {
     if (!key.hasMade(token)) {
       throw refusal(token, "is wrong: this cluster did not make it, or it was altered", role);
     } else if (!now.isBefore(token.expiry())) {
@@ -125,8 +174,6 @@ public record Tokens(OrdinalClient client, ClusterKey key) {
     } else if (token.role() != role) {
       throw refusal(token, "is for a %s, and makes no %s".formatted(token.role(), role), role);
     }
-    return find(client.snapshot(), token.id())
-        .orElseThrow(() -> refusal(token, "was revoked", role));
   }
 
   private static EcsException refusal(JoinToken token, String cause, Role role) {

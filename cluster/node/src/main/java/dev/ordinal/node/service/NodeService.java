@@ -193,6 +193,14 @@ public final class NodeService {
     }
   }
 
+  /** As {@link #disable}, but gives the tasks that are processes no time to stop. */
+  public void kill() throws IOException, InterruptedException {
+    Optional<ProcessHandle> programs = files.process(NodeProcess.PROGRAMS);
+    files.holders().all().forEach(ProcessHandle::destroy);
+    programs.ifPresent(ProcessHandle::destroyForcibly);
+    disable();
+  }
+
   /** Stops the node, and keeps it from starting at boot. */
   public void disable() throws IOException, InterruptedException {
     stop();

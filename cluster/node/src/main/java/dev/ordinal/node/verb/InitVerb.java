@@ -10,6 +10,7 @@ import dev.ordinal.node.enrol.Setup;
 import dev.ordinal.node.folder.NodeSettings;
 import dev.ordinal.node.folder.Port;
 import dev.ordinal.node.folder.Role;
+import dev.ordinal.node.registry.Tokens;
 import dev.ordinal.server.config.Profile;
 import dev.ordinal.server.data.Formatting;
 import dev.ordinal.terminal.Grammar;
@@ -171,10 +172,12 @@ public final class InitVerb implements Callable<Integer> {
         Invitation invitation =
             Invitation.create(
                 server,
-                role,
-                server.settings().cluster(),
-                Invitation.usualLife(role),
-                Optional.empty());
+                new Tokens.Terms(
+                    role,
+                    server.settings().cluster(),
+                    Invitation.usualLife(role),
+                    Optional.empty(),
+                    Optional.empty()));
         System.out.printf("%n%s%n", invitation.text());
       }
     }

@@ -1,7 +1,10 @@
 package dev.ordinal.node.verb;
 
 import dev.ordinal.client.internal.tls.Pem;
+import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.SnapshotCatalog;
+import dev.ordinal.manager.catalog.Versions;
+import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.node.enrol.ProfileFolder;
 import dev.ordinal.node.enrol.ServerAccess;
 import dev.ordinal.node.folder.NodeSettings;
@@ -12,7 +15,6 @@ import dev.ordinal.node.registry.Tokens;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 
 /** A new token, and the join ports that take it. */
 record Invitation(JoinToken token, List<String> servers) {
@@ -21,13 +23,16 @@ record Invitation(JoinToken token, List<String> servers) {
     return role == Role.SERVER ? Duration.ofHours(1) : Duration.ofDays(1);
   }
 
-  static Invitation create(
-      ServerAccess server, Role role, String cluster, Duration life, Optional<Integer> uses) {
-    NodeSettings.requireCluster(cluster);
-    String active = new SnapshotCatalog(server.client().snapshot()).activeCluster(cluster);
+  static Invitation create(ServerAccess server, Tokens.Terms terms) {
+    NodeSettings.requireCluster(terms.cluster());
+    Catalog seen = new SnapshotCatalog(server.client().snapshot());
+    String _ = seen.activeCluster(terms.cluster());
+    if (terms.ephemeral().isPresent()) {
+      Versions.require(seen, ClusterLevel.V0_10, "An ephemeral worker");
+    }
     String pin = JoinToken.pinOf(Pem.read(server.folder().authority()));
     return new Invitation(
-        server.tokens().create(new Tokens.Terms(role, active, life, uses), pin, Instant.now()),
+        server.tokens().create(terms, pin, Instant.now()),
         server.folder().servers().stream().map(each -> each.address(Port.JOIN)).toList());
   }
 

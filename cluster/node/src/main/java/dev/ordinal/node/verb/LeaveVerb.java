@@ -1,14 +1,20 @@
 package dev.ordinal.node.verb;
 
+import com.google.common.collect.Comparators;
 import dev.ordinal.agent.AgentOptions;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.node.enrol.JoinClient;
 import dev.ordinal.node.folder.FolderChange;
 import dev.ordinal.node.folder.NodeDirOption;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.NodeSettings;
 import dev.ordinal.node.folder.Role;
 import dev.ordinal.node.service.NodeService;
+import dev.ordinal.terminal.Grammar;
+import dev.ordinal.terminal.Within;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -16,6 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,6 +37,14 @@ import picocli.CommandLine.Option;
 public final class LeaveVerb implements Callable<Integer> {
   private static final long ENGINE_SECONDS_MAX = 120;
 
+  /** The longest stopTimeout of ECS. */
+  private static final Duration STOPPING_MAX = Duration.ofSeconds(120);
+
+  /** The end of a notice is left for the last steps. */
+  private static final Duration KILLING_MAX = Duration.ofSeconds(15);
+
+  private static final int KILLING_DIVISOR = 4;
+
   @Mixin private NodeDirOption dir = new NodeDirOption();
   @Mixin private RemovalOptions removal = new RemovalOptions();
 
@@ -39,12 +54,24 @@ public final class LeaveVerb implements Callable<Integer> {
           "Tell no server; only stop and delete. On the last server, this destroys the cluster.")
   private boolean erasesOnly;
 
+  @Within.Time(min = "10s", max = "7d")
+  @Option(
+      names = "--within",
+      paramLabel = "TIME",
+      converter = Grammar.Time.class,
+      description =
+          "Be gone after this time, such as that of a Spot notice. Jobs that have not ended in"
+              + " time run again elsewhere, and use up no retry.")
+  private @Nullable Duration notice;
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     NodeFolder folder = dir.folder();
     if (!FolderChange.isUnfinished(folder)) {
       NodeSettings settings = folder.settings();
-      if (!erasesOnly) {
+      if (notice != null) {
+        leaveWithin(notice, folder, settings);
+      } else if (!erasesOnly) {
         requireAnotherServer(folder, settings);
         removal.remove(folder, settings.name());
       }
@@ -58,6 +85,34 @@ public final class LeaveVerb implements Callable<Integer> {
     }
     System.out.println("stopped the node, and deleted its keys and data in " + folder.dir());
     return 0;
+  }
+
+  /** Waits for the tasks, then tells the rest to stop, and at last kills them. */
+  private void leaveWithin(Duration time, NodeFolder folder, NodeSettings own)
+      throws IOException, InterruptedException {
+    if (erasesOnly || removal.isForced() || own.role() != Role.WORKER) {
+      throw new IllegalArgumentException(
+          "--within is only for a worker, and without --force or --erase-only");
+    }
+    Instant killing =
+        Instant.now()
+            .plus(time)
+            .minus(Comparators.min(KILLING_MAX, time.dividedBy(KILLING_DIVISOR)));
+    Instant stopping = killing.minus(Comparators.min(STOPPING_MAX, time.dividedBy(2)));
+    try (JoinClient client = new JoinClient(folder)) {
+      if (Waiting.isDoneWithin(
+              Instant.now().until(stopping), () -> client.remove(own.name(), false))
+          || Waiting.isDoneWithin(
+              Instant.now().until(killing), () -> client.remove(own.name(), true))) {
+        return;
+      }
+      new NodeService(folder.dir()).kill();
+      removeContainers(folder);
+      Waiting.untilDone(
+          removal.timeout(),
+          "repeat the command with --force",
+          () -> client.remove(own.name(), true));
+    }
   }
 
   /** Stopped containers still hold the secrets of their tasks. */

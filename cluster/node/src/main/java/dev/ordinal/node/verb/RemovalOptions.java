@@ -8,7 +8,9 @@ import picocli.CommandLine.Option;
 
 /** What {@code leave} and {@code remove} share: a picocli mixin. */
 final class RemovalOptions {
-  @Option(names = "--force", description = "Do not wait until its tasks have moved or ended.")
+  @Option(
+      names = "--force",
+      description = "Do not wait until its tasks have moved or ended. Jobs use up no retry.")
   private boolean force;
 
   @Option(
@@ -18,6 +20,14 @@ final class RemovalOptions {
       converter = Grammar.Time.class,
       description = "How long to wait (default: ${DEFAULT-VALUE}).")
   private Duration timeout = Duration.ZERO;
+
+  Duration timeout() {
+    return timeout;
+  }
+
+  boolean isForced() {
+    return force;
+  }
 
   /** Removes the machine {@code name}, with the credentials in {@code own}. */
   void remove(NodeFolder own, String name) throws InterruptedException {

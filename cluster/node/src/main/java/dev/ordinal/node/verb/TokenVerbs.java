@@ -5,6 +5,8 @@ import dev.ordinal.node.enrol.ServerAccess;
 import dev.ordinal.node.folder.NodeDirOption;
 import dev.ordinal.node.folder.Role;
 import dev.ordinal.node.registry.JoinToken;
+import dev.ordinal.node.registry.Tokens;
+import dev.ordinal.terminal.Durations;
 import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Table;
 import dev.ordinal.terminal.Within;
@@ -33,14 +35,17 @@ public final class TokenVerbs {
       @Mixin NodeDirOption dir,
       @Mixin TermOptions terms,
       @Option(names = "--quiet", description = "Print only the token.") boolean quiet) {
+    Optional<Duration> ephemeral = terms.ephemeral();
     try (ServerAccess server = new ServerAccess(dir.folder())) {
       Invitation invitation =
           Invitation.create(
               server,
-              terms.role,
-              Objects.requireNonNullElse(terms.cluster, server.settings().cluster()),
-              Objects.requireNonNullElse(terms.life, Invitation.usualLife(terms.role)),
-              Optional.ofNullable(terms.uses));
+              new Tokens.Terms(
+                  terms.role,
+                  Objects.requireNonNullElse(terms.cluster, server.settings().cluster()),
+                  Objects.requireNonNullElse(terms.life, Invitation.usualLife(terms.role)),
+                  Optional.ofNullable(terms.uses),
+                  ephemeral));
       System.out.println(quiet ? invitation.token().text() : invitation.text());
     }
   }
@@ -74,6 +79,23 @@ public final class TokenVerbs {
         paramLabel = "N",
         description = "How many machines can join with it. Default: any number.")
     private @Nullable Integer uses;
+
+    @Within.Time(min = "1m", max = "3650d")
+    @Option(
+        names = "--ephemeral",
+        arity = "0..1",
+        fallbackValue = "5m",
+        paramLabel = "TIME",
+        converter = Grammar.TimeWithUnit.class,
+        description = "Remove each of its workers once that has been away for TIME, by default 5m.")
+    private @Nullable Duration absence;
+
+    private Optional<Duration> ephemeral() {
+      if (absence != null && role != Role.WORKER) {
+        throw new IllegalArgumentException("only a worker can be --ephemeral; leave out --role");
+      }
+      return Optional.ofNullable(absence);
+    }
   }
 
   @Command(
@@ -86,7 +108,7 @@ public final class TokenVerbs {
         server.tokens().valid(Instant.now()).forEach(json::print);
         return;
       }
-      Table table = new Table("ID", "ROLE", "CLUSTER", "EXPIRES", "USES LEFT");
+      Table table = new Table("ID", "ROLE", "CLUSTER", "EXPIRES", "USES LEFT", "EPHEMERAL");
       server
           .tokens()
           .valid(Instant.now())
@@ -96,7 +118,8 @@ public final class TokenVerbs {
                   each.role(),
                   each.cluster(),
                   each.expiry(),
-                  each.usesLeft().map(Object::toString).orElse("-")));
+                  each.usesLeft().map(Object::toString).orElse("-"),
+                  each.ephemeral().map(Durations::text).orElse("-")));
       System.out.println(table.text());
     }
   }

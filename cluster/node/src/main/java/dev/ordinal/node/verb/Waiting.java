@@ -20,6 +20,13 @@ final class Waiting {
 
   /** Throws with {@code advice} when the time is over. Servers may fail meanwhile. */
   static void untilDone(Duration timeout, String advice, Step step) throws InterruptedException {
+    if (!isDoneWithin(timeout, step)) {
+      throw EcsException.client("not done after %d s; %s", timeout.toSeconds(), advice);
+    }
+  }
+
+  /** The same, but returns false when the time is over. It makes at least one attempt. */
+  static boolean isDoneWithin(Duration timeout, Step step) throws InterruptedException {
     Instant deadline = Instant.now().plus(timeout);
     String printed = "";
     do {
@@ -31,11 +38,11 @@ final class Waiting {
         }
       }
       if (progress.done()) {
-        return;
+        return true;
       }
       Thread.sleep(PAUSE);
     } while (Instant.now().isBefore(deadline));
-    throw EcsException.client("not done after %d s; %s", timeout.toSeconds(), advice);
+    return false;
   }
 
   private static Messages.Progress attempt(Step step) throws InterruptedException {

@@ -8,9 +8,14 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.ReadView;
 import dev.ordinal.common.MachineRows;
 import dev.ordinal.embedded.EmbeddedStore;
+import dev.ordinal.manager.capacity.MachinePool;
+import dev.ordinal.manager.capacity.PoolMachine;
 import dev.ordinal.manager.catalog.DirectStore;
+import dev.ordinal.manager.catalog.Documents;
+import dev.ordinal.manager.catalog.MachinePoolRows;
 import dev.ordinal.manager.catalog.Versions;
 import dev.ordinal.manager.model.ClusterLevel;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.node.folder.Endpoints;
 import dev.ordinal.node.folder.KeyBundle;
 import dev.ordinal.node.folder.NodeFolder;
@@ -25,6 +30,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,7 +43,7 @@ class RegistryIT {
   private static final Duration YEAR = Duration.ofDays(365);
   private static final String PIN = "p".repeat(43);
   private static final Tokens.Terms TERMS =
-      new Tokens.Terms(Role.WORKER, "shop", HOUR, Optional.empty());
+      new Tokens.Terms(Role.WORKER, "shop", HOUR, Optional.empty(), Optional.empty());
 
   @AutoClose private static final EmbeddedStore STORE = EmbeddedStore.start();
 
@@ -64,7 +70,8 @@ class RegistryIT {
         new Endpoints(host, Map.of(Port.JOIN, 9)),
         "default",
         1,
-        true);
+        true,
+        Optional.empty());
   }
 
   @Test
@@ -165,7 +172,15 @@ class RegistryIT {
     List.of("a", "b", "c").forEach(name -> machines.add(server(name, name, name)));
     var _ =
         machines.add(
-            new Machine("w", "w", Role.WORKER, new Endpoints("w", Map.of()), "default", 0, false));
+            new Machine(
+                "w",
+                "w",
+                Role.WORKER,
+                new Endpoints("w", Map.of()),
+                "default",
+                0,
+                false,
+                Optional.empty()));
     upgrades.started("a", "0.9.0");
     upgrades.started("b", "0.10.0-SNAPSHOT");
     upgrades.started("c", "0.10.0");
@@ -217,7 +232,10 @@ class RegistryIT {
   void aLimitedTokenCountsMachinesButNeitherRepeatsNorRefusals() {
     Tokens tokens = new Tokens(client, newKey());
     JoinToken token =
-        tokens.create(new Tokens.Terms(Role.SERVER, "shop", HOUR, Optional.of(2)), PIN, NOW);
+        tokens.create(
+            new Tokens.Terms(Role.SERVER, "shop", HOUR, Optional.of(2), Optional.empty()),
+            PIN,
+            NOW);
     Machine first = tokens.admit(token, server("a", "a", "a"));
     assertThatThrownBy(() -> tokens.admit(token, server("b", "b", "a")))
         .hasMessageContaining("is the address of");
@@ -334,5 +352,31 @@ class RegistryIT {
                 .getName())
         .isEqualTo("CN=" + present);
     assertThat(Administrators.isOf("a", present)).isFalse();
+  }
+
+  @Test
+  void theTokenOfAPoolAdmitsOnlyItsMachineAndEndsWithTheRecord() {
+    Tokens tokens = new Tokens(client, newKey());
+    MachinePool pool =
+        new MachinePool(
+            "Spot_1", "shop", 0, 2, new MachinePool.Size(1, 1, 0, true, new TreeMap<>()), 60, 60);
+    PoolMachine own = PoolMachine.booting(pool, 1, new Moment(0));
+    PoolMachine other = PoolMachine.booting(pool, 2, new Moment(0));
+    Rows.update(
+        client,
+        view ->
+            List.of(own, other)
+                .forEach(each ->
+                    view.put(MachinePoolRows.MACHINES.key(each.name()), Documents.write(each))));
+    JoinToken token = tokens.createFor(own, PIN, NOW);
+
+    assertThat(tokens.poolMachine(token, Role.WORKER, "spot-1-00000001", NOW)).contains(own);
+    assertThat(tokens.poolMachine(token, Role.WORKER, other.name(), NOW)).isEmpty();
+    assertThatThrownBy(() -> tokens.check(token, Role.WORKER, NOW)).hasMessageContaining("revoked");
+    assertThatThrownBy(() -> tokens.poolMachine(token, Role.SERVER, own.name(), NOW))
+        .hasMessageContaining("makes no server");
+
+    Rows.update(client, view -> view.deleteRange(MachinePoolRows.MACHINES.range()));
+    assertThat(tokens.poolMachine(token, Role.WORKER, own.name(), NOW)).isEmpty();
   }
 }
