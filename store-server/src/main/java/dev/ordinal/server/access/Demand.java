@@ -47,7 +47,8 @@ public enum Demand {
       "ordinal.store.v1.Lease/KeepAlive",
       "ordinal.store.v1.Lease/TimeToLive"),
   GRANTED(
-      "`admin` on the prefixes of the grants; for other rules on all keys",
+      "`admin` on the prefixes of the grants, on `ecs/` for the keys of task roles, and for"
+          + " other rules on all keys",
       "ordinal.admin.v1.Access/Change"),
   ADMINISTRATOR(
       "`admin` on all keys",

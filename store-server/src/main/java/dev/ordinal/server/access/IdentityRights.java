@@ -1,5 +1,6 @@
 package dev.ordinal.server.access;
 
+import dev.ordinal.common.TaskIdentity;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -78,7 +79,8 @@ public final class IdentityRights {
    * kept for a caller that no rule names, because there can be any number of them.
    */
   public Rights of(String identity) {
-    Rights named = byIdentity.get(identity);
-    return named == null ? ofEverybody.of(identity) : named;
+    String grantee = TaskIdentity.grantee(identity);
+    Rights named = byIdentity.get(grantee);
+    return named == null ? ofEverybody.of(grantee) : named;
   }
 }

@@ -1,6 +1,7 @@
 package dev.ordinal.server.access;
 
 import dev.ordinal.common.GrantPrefix;
+import dev.ordinal.common.TaskIdentity;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Reserved;
@@ -76,6 +77,13 @@ public sealed interface Rule {
 
     public boolean hasIssuer() {
       return !issuer.isEmpty();
+    }
+
+    /** The right to see, add and remove this key. */
+    public RequiredRight requiredRight() {
+      return issuer.equals(TaskIdentity.ISSUER)
+          ? new RequiredRight(Right.ADMIN, KeyRange.under(Key.of(TaskIdentity.PUBLISHERS_PREFIX)))
+          : RequiredRight.ADMINISTRATOR;
     }
 
     /** The identity of a token that this key signed for {@code subject}. */

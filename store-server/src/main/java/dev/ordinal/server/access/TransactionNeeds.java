@@ -77,6 +77,9 @@ public record TransactionNeeds(List<RequiredRight> needs, SortedSet<Long> leases
     } else if (Rule.of(written.start()) instanceof Rule.Grant grant
         && written.equals(KeyRange.of(written.start()))) {
       needs.add(new RequiredRight(Right.ADMIN, grant.scope()));
+    } else if (Rule.of(written.start()) instanceof Rule.Signer signer
+        && written.equals(KeyRange.of(written.start()))) {
+      needs.add(signer.requiredRight());
     } else {
       needs.add(RequiredRight.ADMINISTRATOR);
     }

@@ -1,7 +1,7 @@
 package dev.ordinal.server.auth;
 
+import dev.ordinal.common.TaskIdentity;
 import dev.ordinal.server.access.IdentityRights;
-import dev.ordinal.server.access.Rule;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -12,14 +12,15 @@ public final class AccessFacts {
   private AccessFacts() {}
 
   /**
-   * Whether clients can get rights only through certificates: there is no token key and no
-   * anonymous right.
+   * Whether clients can get rights only through certificates: there is no anonymous right, and no
+   * token key but those of tasks.
    */
   public static boolean needsCertificates(Authorizer access) {
     AccessPolicy policy = access.policy();
     return policy.rights().areEnforced()
         && policy.rights().of(IdentityRights.EVERYBODY).isEmpty()
-        && policy.rows().keySet().stream().noneMatch(Rule.Signer.class::isInstance);
+        && policy.keys().keySet().stream()
+            .allMatch(key -> key.issuer().equals(TaskIdentity.ISSUER));
   }
 
   /** The number of refusals by each per-identity quota, by its name. */

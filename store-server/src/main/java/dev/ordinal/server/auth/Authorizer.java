@@ -1,5 +1,6 @@
 package dev.ordinal.server.auth;
 
+import dev.ordinal.common.TaskIdentity;
 import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.state.LeaseBounds;
@@ -121,7 +122,7 @@ public final class Authorizer {
         .removeIf(rule ->
             switch (rule) {
               case Rule.Enforced() -> false;
-              case Rule.Signer _ -> true;
+              case Rule.Signer signer -> !rights.allow(signer.requiredRight());
               case Rule.Member(String role, _) -> !roles.contains(role);
               case Rule.Grant(String role, _, _) -> !roles.contains(role);
             });
@@ -129,7 +130,7 @@ public final class Authorizer {
   }
 
   private static boolean concerns(Rule.Member member, Principal who) {
-    return member.identity().equals(who.name())
+    return member.identity().equals(TaskIdentity.grantee(who.name()))
         || member.identity().equals(IdentityRights.EVERYBODY);
   }
 

@@ -106,6 +106,11 @@ public final class TlsCredentials {
     return material().hasAuthority();
   }
 
+  /** The authorities that the files name. Those of the Java runtime are not among them. */
+  public List<X509Certificate> authorities() {
+    return material().trustsSystem() ? List.of() : material().authorities();
+  }
+
   /** Checks the certificates that a caller has shown, its own first. */
   public void verifyCaller(List<X509Certificate> chain) throws CertificateRefused {
     present().trust().verifyCaller(chain.toArray(new X509Certificate[0]));
