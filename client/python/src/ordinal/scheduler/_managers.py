@@ -56,6 +56,12 @@ def _key(variables: Mapping[str, str]) -> tuple[str, str] | None:
     return (id, secret) if id and secret else None
 
 
+def _token_file(variables: Mapping[str, str]) -> Path | None:
+    """An agent sets both variables for a task with a role. One alone names a token that is not meant for managers."""
+    name = variables.get("AWS_WEB_IDENTITY_TOKEN_FILE")
+    return Path(name) if name and name == variables.get("ORDINAL_TOKEN_FILE") else None
+
+
 def _tls(variables: Mapping[str, str]) -> ssl.SSLContext:
     certificate = variables.get("ORDINAL_TLS_CERT")
     trusted = (
@@ -146,7 +152,8 @@ class Managers:
             "X-Amz-Target": f"AmazonEC2ContainerServiceV20141113.{operation}",
         }
         if self._key is None:
-            return headers
+            file = _token_file(self._variables)
+            return headers | {"Authorization": f"Bearer {file.read_text().strip()}"} if file else headers
         # A replay needs only the standard library.
         from botocore.auth import SigV4Auth
         from botocore.awsrequest import AWSRequest

@@ -405,6 +405,9 @@ public final class Agent implements AutoCloseable {
 
   private void take(PayloadMessage payload) {
     succeed();
+    Optional.ofNullable(payload.ordinalTokens())
+        .ifPresent(
+            all -> runtime.roleFiles().ifPresent(files -> files.take(all, manager.current())));
     for (PayloadMessage.OfTask task : payload.tasks()) {
       begin(task, some -> reports.send(task.arn(), some))
           .flatMap(known -> known.sentAgain(task))

@@ -2,6 +2,7 @@ package dev.ordinal.kit;
 
 import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Sandboxes;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Needs;
@@ -58,7 +59,9 @@ final class Templates {
       TaskTemplate plain = TaskTemplate.of(cluster, definition, rules, scheduler);
       TaskTemplate template =
           request.spec().equals(TaskSpec.NONE) ? plain : request.spec().applyTo(plain);
-      return new Valid(template, Needs.of(template.definition()));
+      Sandboxes.check(seen, cluster, template.entitlement().share(), template.definition());
+      TaskTemplate placed = template.inSandbox(seen);
+      return new Valid(placed, Needs.of(placed.definition()));
     } catch (EcsException | IllegalArgumentException invalid) {
       return new Invalid(String.valueOf(invalid.getMessage()));
     }

@@ -55,6 +55,12 @@ final class ClusterRightOptions implements RightOptions {
   private List<String> useSecret = List.of();
 
   @Option(
+      names = "--use-role",
+      paramLabel = "NAME",
+      description = "May start and enter tasks whose taskRoleArn has this name.")
+  private List<String> useRole = List.of();
+
+  @Option(
       names = "--use-share",
       paramLabel = "NAME",
       description = "May start tasks that count towards this share.")
@@ -128,6 +134,7 @@ final class ClusterRightOptions implements RightOptions {
       case READ_FAMILY -> readFamily;
       case WRITE_FAMILY -> writeFamily;
       case USE_SECRET -> useSecret;
+      case USE_ROLE -> useRole;
       case USE_SHARE -> useShare;
       case USE_PRECEDENCE -> usePrecedence;
       case SCHEDULE -> schedule;

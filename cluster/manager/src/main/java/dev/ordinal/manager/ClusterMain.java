@@ -27,6 +27,7 @@ import picocli.CommandLine.Command;
       ChangesVerb.class,
       SettingsVerb.class,
       QuotaVerb.class,
+      SandboxVerb.class,
       PreemptionVerb.class,
       LimitsVerb.class,
       NetworkVerb.class,

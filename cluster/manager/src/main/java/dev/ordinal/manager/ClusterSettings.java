@@ -6,10 +6,12 @@ import dev.ordinal.manager.catalog.Confinements;
 import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.LimitRows;
 import dev.ordinal.manager.catalog.OutcomeRetention;
+import dev.ordinal.manager.catalog.Sandboxes;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.history.ArchiveLimit;
 import dev.ordinal.manager.model.ClusterLimits;
 import dev.ordinal.manager.model.DefaultSize;
+import dev.ordinal.manager.model.Sandbox;
 import dev.ordinal.manager.network.Cidr;
 import dev.ordinal.manager.network.ClusterNetwork;
 import dev.ordinal.manager.network.FileSource;
@@ -29,6 +31,7 @@ record ClusterSettings(
     Preemption preemption,
     SortedMap<String, Quota> quotas,
     SortedMap<String, DefaultSize> defaultSizes,
+    SortedMap<String, Sandbox> sandboxes,
     SortedSet<String> paused,
     ClusterLimits limits,
     Network network,
@@ -69,6 +72,7 @@ record ClusterSettings(
         Preemption.of(policy),
         policy.quotas(),
         Confinements.stored(seen, cluster),
+        Sandboxes.all(seen, cluster),
         policy.paused(),
         LimitRows.of(seen, cluster),
         FeatureRows.network(seen, cluster).map(Network::of).orElse(Network.OFF),

@@ -104,7 +104,8 @@ final class DryRunVerb extends StoreVerb {
     TaskDefinition known = team.map(each -> each.applyTo(registered)).orElse(registered);
     TaskTemplate tasks =
         TaskTemplate.of(cluster, known, PlacementRules.of("family:" + known.family(), known), null)
-            .with(who);
+            .with(who)
+            .inSandbox(seen);
     QuotaCheck limits = new QuotaCheck(seen, cluster, ReservationRows.in(seen, cluster));
     Resources each = Resources.of(Needs.of(known));
     PreemptionPlan plan =

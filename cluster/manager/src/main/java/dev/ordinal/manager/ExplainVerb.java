@@ -7,6 +7,7 @@ import dev.ordinal.manager.api.DefinitionRights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Confinements;
+import dev.ordinal.manager.catalog.Sandboxes;
 import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.PlacementConstraint;
@@ -62,7 +63,12 @@ final class ExplainVerb extends StoreVerb {
         Confinement.apply(
             Confinements.addTo(List.of(new Tag(Entitlement.SHARE_TAG, share)), seen, caller()),
             seen.usableDefinition(definition));
-    PlacementExplanation found = PlacementExplanation.of(seen, cluster, sized, constraints);
+    PlacementExplanation found =
+        PlacementExplanation.of(
+            seen,
+            cluster,
+            Sandboxes.apply(seen, cluster, caller().shareOf(share), sized),
+            constraints);
     if (json.isOn()) {
       found
           .reasons()

@@ -3,6 +3,8 @@ package dev.ordinal.manager;
 import dev.ordinal.engine.work.Seconds;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.LimitRows;
+import dev.ordinal.manager.catalog.Versions;
+import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.ClusterLimits;
 import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.terminal.Durations;
@@ -20,7 +22,8 @@ import picocli.CommandLine.Option;
     name = "limits",
     sortOptions = false,
     description =
-        "Shows or sets how long tasks wait for capacity, and when a dead machine's tasks end.")
+        "Shows or sets how long tasks wait for capacity, when a dead machine's tasks end,"
+            + " and how long their tokens last.")
 final class LimitsVerb extends ShowOrChangeVerb {
   private static final String NEVER = "never";
 
@@ -56,16 +59,31 @@ final class LimitsVerb extends ShowOrChangeVerb {
       description = "How many such tasks wait at a time. A new cluster has 1000.")
   private @Nullable Integer waitingMax;
 
+  @Option(
+      names = "--token-lifetime",
+      paramLabel = "TIME",
+      converter = Grammar.Time.class,
+      description =
+          "How long a new token of a task's role is valid, from 15s to 1h. A new cluster has 5m.")
+  private @Nullable Duration tokenLifetime;
+
   @Mixin private JsonOption json = new JsonOption();
 
   @Override
   boolean changes() {
-    return lostAfter != null || waits != null || wait != null || waitingMax != null;
+    return lostAfter != null
+        || waits != null
+        || wait != null
+        || waitingMax != null
+        || tokenLifetime != null;
   }
 
   @Override
   int run(ClusterStore store, String cluster) {
     ClusterLimits before = LimitRows.of(store.latest(), cluster);
+    if (!changed(before).tokenLifetime().equals(before.tokenLifetime())) {
+      Versions.require(store.latest(), ClusterLevel.V0_10, "--token-lifetime");
+    }
     if (!changed(before).equals(before)) {
       store.update(draft -> LimitRows.put(draft, cluster, changed(LimitRows.of(draft, cluster))));
     }
@@ -82,6 +100,7 @@ final class LimitsVerb extends ShowOrChangeVerb {
             now.alwaysWaits() ? "always" : "managed",
             now.waitSeconds(),
             now.waitingMax());
+    out().printf("token-lifetime  %ds%n", now.tokenLifetime().toSeconds());
   }
 
   private ClusterLimits changed(ClusterLimits before) {
@@ -103,6 +122,7 @@ final class LimitsVerb extends ShowOrChangeVerb {
         lostAfterSeconds,
         alwaysWaits,
         wait == null ? before.waitSeconds() : Seconds.of(wait),
-        Objects.requireNonNullElse(waitingMax, before.waitingMax()));
+        Objects.requireNonNullElse(waitingMax, before.waitingMax()),
+        Seconds.of(Objects.requireNonNullElse(tokenLifetime, before.tokenLifetime())));
   }
 }

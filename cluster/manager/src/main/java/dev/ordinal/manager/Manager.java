@@ -56,6 +56,7 @@ public final class Manager implements AutoCloseable {
     core.keepMigrated();
     core.boundChangeRecords();
     core.followHostGrants();
+    core.maintainRoleKeys();
     this.webhooks = new WebhookDeliveries(client, core.store(), settings.realm());
   }
 

@@ -8,6 +8,7 @@ import dev.ordinal.engine.Engine;
 import dev.ordinal.engine.RequestLoop;
 import dev.ordinal.engine.repair.CounterRepair;
 import dev.ordinal.manager.agents.AgentChannels;
+import dev.ordinal.manager.agents.AgentSession;
 import dev.ordinal.manager.agents.AgentSessions;
 import dev.ordinal.manager.agents.CallerService;
 import dev.ordinal.manager.agents.ClusterUse;
@@ -41,6 +42,8 @@ import dev.ordinal.manager.output.LogsService;
 import dev.ordinal.manager.protocol.ExecRequest;
 import dev.ordinal.manager.remote.CommandCall;
 import dev.ordinal.manager.remote.VerbCall;
+import dev.ordinal.manager.roles.RoleKeys;
+import dev.ordinal.manager.roles.RoleTokens;
 import dev.ordinal.manager.secrets.SecretReader;
 import dev.ordinal.manager.timers.Autoscaler;
 import dev.ordinal.manager.timers.HostGrants;
@@ -74,6 +77,7 @@ public final class ManagerCore implements AutoCloseable {
   private final SessionTable schedulers;
   private final RequestHandlers handlers;
   private final RequestLog log;
+  private final RoleKeys roleKeys;
   private final LiveUse use;
   private final LiveUse ownUse;
   private final Realm realm;
@@ -84,7 +88,7 @@ public final class ManagerCore implements AutoCloseable {
    * Creates a manager; {@link #start} starts it.
    *
    * @param client is not closed by this class
-   * @param entropy for the key by which other managers know this one
+   * @param entropy for the key by which other managers know this one, and those that sign tokens
    */
   public ManagerCore(OrdinalClient client, Manager.Settings settings, SecureRandom entropy) {
     this(client, () -> new ClusterStore(client), settings, entropy, null);
@@ -116,12 +120,15 @@ public final class ManagerCore implements AutoCloseable {
     this.peers = new PeerManagers(store, presence, entropy);
     Directories directories = Directories.on(store);
     var _ = closed.thenRun(directories::close);
+    this.roleKeys = new RoleKeys(store, host.clock(), entropy);
     AgentSessions sessions =
         AgentSessions.on(
             store,
             presence,
             peers,
-            () -> new SecretReader(client, settings.secretKey()),
+            new AgentSession.Credentials(
+                () -> new SecretReader(client, settings.secretKey()),
+                new RoleTokens(store, roleKeys, settings.store())),
             directories);
     AgentChannels agents = new AgentChannels(store, sessions, peers);
     this.log = new RequestLog(store);
@@ -202,6 +209,15 @@ public final class ManagerCore implements AutoCloseable {
         "host grants",
         REPAIR_PAUSE,
         logging("a team's work could not be given the right --use-host", grants));
+  }
+
+  /** Starts to retire the keys that have signed the tokens of tasks. */
+  void maintainRoleKeys() {
+    repeat(
+        "role keys",
+        SWEEP_PAUSE,
+        logging(
+            "the store's keys for the tokens of tasks could not be updated", roleKeys::maintain));
   }
 
   /** Starts to watch for a restore, and for the cluster's next level. */

@@ -71,6 +71,10 @@ final class SettingsVerb extends OneClusterVerb {
             table.row(
                 "cluster quota " + share + " --default-size",
                 "cpu=" + size.cpu() + ",memory=" + size.memory()));
+    settings
+        .sandboxes()
+        .forEach(
+            (share, sandbox) -> table.row("cluster sandbox " + share, SandboxVerb.words(sandbox)));
     settings.paused().forEach(scheduler -> table.row("cluster pause", scheduler));
   }
 
@@ -80,6 +84,7 @@ final class SettingsVerb extends OneClusterVerb {
     table.row("cluster limits --run-task-waits", limits.alwaysWaits() ? "always" : "managed");
     table.row("cluster limits --wait", time(limits.waitSeconds()));
     table.row("cluster limits --waiting-max", Integer.toString(limits.waitingMax()));
+    table.row("cluster limits --token-lifetime", Durations.text(limits.tokenLifetime()));
   }
 
   private static void addNetwork(Table table, ClusterSettings.Network network) {

@@ -20,6 +20,7 @@ import dev.ordinal.manager.catalog.Attribution;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Clusters;
 import dev.ordinal.manager.catalog.Confinements;
+import dev.ordinal.manager.catalog.Sandboxes;
 import dev.ordinal.manager.catalog.VolumeRows;
 import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.EcsException;
@@ -64,7 +65,7 @@ final class JobAdmission {
     Jobs.requireActive(seen, caller.cluster());
     JobRequest request = confined(asked.request(), caller);
     TaskDefinition definition = definition(request);
-    requireUse(rights, request, definition);
+    requireUse(seen, rights, request, definition);
     // The run of a schedule is no new use.
     if (asked.schedule() == null) {
       checkNewUse(request, definition);
@@ -148,11 +149,13 @@ final class JobAdmission {
         .customSchedulerOf(request);
   }
 
-  static void requireUse(Rights rights, JobRequest request, TaskDefinition definition) {
+  static void requireUse(
+      Catalog seen, Rights rights, JobRequest request, TaskDefinition definition) {
     Ownership caller = rights.in(request.cluster());
     caller.requireUse(Entitlement.OF_JOB, request.entitlement());
     DefinitionRights.requireUse(rights, definition);
     caller.requireMachine(definition, request.gang());
+    Sandboxes.check(seen, request.cluster(), request.share(), definition);
   }
 
   private TaskDefinition definition(JobRequest request) {

@@ -44,7 +44,10 @@ public record JobChanges(Jobs jobs) {
           requireDependencies(draft, job, state);
           Schedules.requireNoOverlap(draft, List.of(job));
           JobAdmission.requireUse(
-              jobs.rights(), job.request(), draft.usableDefinition(job.request().taskDefinition()));
+              seen,
+              jobs.rights(),
+              job.request(),
+              draft.usableDefinition(job.request().taskDefinition()));
           JobArchive.deleteBundles(draft, job);
           Dependencies.dropOutcome(draft, job);
           Dependencies.pin(draft, job, _ -> false);

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Keeps the {@link Backlog} and the {@link Agenda} of a cluster in step with the rows of jobs. */
@@ -81,12 +82,22 @@ final class JobIndex {
     boolean isKnown =
         job(job.name())
             .filter(each -> each.job().equals(job) && each.state().begun().equals(stored.begun()))
+            .filter(each ->
+                resolver
+                    .resolve(seen, stored)
+                    .map(ResolvedJob::task)
+                    .equals(Optional.of(each.task())))
             .isPresent();
     if (!isKnown) {
       replace(seen, job.name(), Optional.of(stored));
     } else if (!job.isOver() && stored.present() != seen.liveTaskCount(cluster, job.group())) {
       agenda.add(stored);
     }
+  }
+
+  /** Derives anew what the jobs need, after a change of a sandbox. */
+  void resolveAll(Catalog seen) {
+    new TreeMap<>(jobs).forEach((name, job) -> replace(seen, name, Optional.of(job.state())));
   }
 
   void remove(String name) {

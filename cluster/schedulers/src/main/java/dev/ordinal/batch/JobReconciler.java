@@ -12,6 +12,7 @@ import dev.ordinal.kit.Reconciler;
 import dev.ordinal.kit.Shares;
 import dev.ordinal.kit.TaskQueue;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Sandboxes;
 import dev.ordinal.manager.catalog.StoreClock;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
@@ -107,6 +108,10 @@ public final class JobReconciler implements Reconciler {
         queue(cluster).changed(seen, slice);
         clusters.add(cluster);
       }
+    }
+    if (hasOtherRows && Sandboxes.areChangedBy(change)) {
+      queues.values().forEach(queue -> queue.index().resolveAll(seen));
+      clusters.addAll(queues.keySet());
     }
     for (Name task : change.tasks()) {
       QueueRunner queue = queues.get(task.cluster());

@@ -8,8 +8,10 @@ import dev.ordinal.batch.model.TaskSettings;
 import dev.ordinal.batch.plan.ResolvedJob;
 import dev.ordinal.batch.plan.ResolvedTask;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Sandboxes;
 import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Sandbox;
 import dev.ordinal.manager.placement.TaskSize;
 import dev.ordinal.scheduler.chain.Topology;
 import java.util.Optional;
@@ -26,7 +28,8 @@ public final class JobResolver {
       TaskSize size,
       @Nullable String strategy,
       Topology topology,
-      Optional<Confinement> confinement) {}
+      Optional<Confinement> confinement,
+      Optional<Sandbox> sandbox) {}
 
   /** Reads the job of this name, if the cluster has one. */
   public Optional<ResolvedJob> find(Catalog seen, String cluster, String name) {
@@ -46,7 +49,8 @@ public final class JobResolver {
             settings.size(),
             settings.strategy(),
             settings.topologyOrAny(),
-            job.request().confinement());
+            job.request().confinement(),
+            Sandboxes.of(seen, job.request().cluster(), job.request().share()));
     return Job.SHELF.tolerating(
         seen,
         job.name(),
@@ -58,6 +62,8 @@ public final class JobResolver {
                       ResolvedTask.of(
                           job,
                           seen.definition(kind.definition)
+                              .map(found ->
+                                  kind.sandbox.map(each -> each.applyTo(found)).orElse(found))
                               .orElseThrow(() ->
                                   EcsException.client(
                                       "There is no task definition %s.", kind.definition))));

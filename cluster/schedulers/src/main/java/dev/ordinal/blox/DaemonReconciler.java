@@ -19,9 +19,11 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.ReservationRows;
+import dev.ordinal.manager.catalog.Sandboxes;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
 import dev.ordinal.manager.catalog.WaitRecords;
+import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
@@ -128,7 +130,7 @@ public final class DaemonReconciler implements Reconciler {
     DaemonPlan plan =
         EnvironmentReview.plan(
             environment,
-            arn -> definitions.computeIfAbsent(arn, _ -> seen.definition(arn).orElseThrow()),
+            arn -> definitions.computeIfAbsent(arn, _ -> definition(seen, environment, arn)),
             ReservationRows.fleetFor(seen, cluster, environment.group()).instances(),
             seen.tasks(cluster, environment.group()),
             new Health(facts.now(), healthyAfter, facts::checkTime));
@@ -193,9 +195,17 @@ public final class DaemonReconciler implements Reconciler {
     return round.finish();
   }
 
+  private static TaskDefinition definition(Catalog seen, Environment environment, String arn) {
+    return Sandboxes.apply(
+        seen,
+        environment.clusterName(),
+        Entitlement.OF_DAEMON.share(),
+        seen.definition(arn).orElseThrow());
+  }
+
   private static TaskTemplate template(
       Catalog seen, Environment environment, DaemonDeployment deployment) {
-    TaskDefinition definition = seen.definition(deployment.taskDefinition()).orElseThrow();
+    TaskDefinition definition = definition(seen, environment, deployment.taskDefinition());
     return TaskTemplate.of(
         environment.clusterName(),
         definition,

@@ -268,6 +268,7 @@ public record ServiceTasks(Engine engine, InstantSource clock, ServicePreemption
                 providers),
             deployment)
         .with(options)
-        .with(ServiceRecords.entitlement(seen, service));
+        .with(ServiceRecords.entitlement(seen, service))
+        .inSandbox(seen);
   }
 }

@@ -21,8 +21,9 @@ public final class SimulatedLimits {
    */
   public void setLostAfter(Duration time) {
     long seconds = SimulatedJobs.wholeSeconds("the time", time, 1);
-    change(
-        old -> new ClusterLimits(seconds, old.alwaysWaits(), old.waitSeconds(), old.waitingMax()));
+    change(old ->
+        new ClusterLimits(
+            seconds, old.alwaysWaits(), old.waitSeconds(), old.waitingMax(), old.tokenSeconds()));
   }
 
   /**
@@ -32,7 +33,9 @@ public final class SimulatedLimits {
    */
   public void letRunTaskWait(Duration time) {
     long seconds = SimulatedJobs.wholeSeconds("the wait", time, 1);
-    change(old -> new ClusterLimits(old.lostAfterSeconds(), true, seconds, old.waitingMax()));
+    change(old ->
+        new ClusterLimits(
+            old.lostAfterSeconds(), true, seconds, old.waitingMax(), old.tokenSeconds()));
   }
 
   private void change(UnaryOperator<ClusterLimits> change) {

@@ -260,7 +260,7 @@ class TaskDefinitionApiIT {
       String body =
           """
           {%s, %s, 'referenceId': 'r', 'overrides':
-            {'taskRoleArn': 'a', 'executionRoleArn': 'b', 'ephemeralStorage': {'sizeInGiB': 21}}}
+            {'executionRoleArn': 'b', 'ephemeralStorage': {'sizeInGiB': 21}}}
           """
               .formatted(ofLaunch(operation), own);
       String arn = ecs.call(operation, body).at("/tasks/0/taskArn").asString();

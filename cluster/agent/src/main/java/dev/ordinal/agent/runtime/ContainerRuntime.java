@@ -66,6 +66,11 @@ public interface ContainerRuntime extends AutoCloseable {
     return directory().map(Follower.class::cast);
   }
 
+  /** What gives tasks the tokens of their roles; empty: they run no code that could read one. */
+  default Optional<RoleFiles> roleFiles() {
+    return Optional.empty();
+  }
+
   /** Returns the place where {@code task} runs. This call creates nothing on the machine. */
   TaskSandbox sandbox(PayloadMessage.OfTask task);
 

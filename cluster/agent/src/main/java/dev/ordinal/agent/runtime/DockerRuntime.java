@@ -40,6 +40,7 @@ public final class DockerRuntime implements ContainerRuntime {
   private final Duration patience;
   private final DockerImages images;
   private final OutputStore output;
+  private final RoleFiles roles;
   private final Path folder;
   private final boolean hasGpus;
   private final TrialExcuse excuse = new TrialExcuse(this);
@@ -103,6 +104,7 @@ public final class DockerRuntime implements ContainerRuntime {
     this.hasGpus = options.hasGpus();
     this.output = output;
     this.folder = folder;
+    this.roles = new RoleFiles(folder.resolve("roles"), true);
     this.networks = new DockerNetworks(engine, options.network());
     this.patience = options.patience();
     this.images =
@@ -163,6 +165,13 @@ public final class DockerRuntime implements ContainerRuntime {
                   + " for that, run the agent as root on the machine of the engine");
       capabilities.removeIf(each -> each.name().equals(Capabilities.TASK_LIMITS));
     }
+    if (!engine.isLocal()) {
+      capabilities.removeIf(each -> each.name().equals(Capabilities.TASK_ROLE));
+    }
+    if (!DockerSandboxes.arePossibleIn(info())) {
+      capabilities.removeIf(each -> each.name().equals(Capabilities.SANDBOX));
+    }
+    DockerSandboxes.runtimesOf(info()).forEach(capabilities::add);
     for (JsonNode plugin : info().path("Plugins").path("Volume")) {
       capabilities.add(Attribute.of(Capabilities.volumeDriver(driver(plugin.asString())), null));
     }
@@ -223,6 +232,7 @@ public final class DockerRuntime implements ContainerRuntime {
   /** Also removes the anonymous volumes of the task's images. */
   @Override
   public void forget(String task) throws InterruptedException {
+    roles.release(task);
     List<String> known = remains.remove(task);
     if (known == null) {
       searchAndRemove(task);
@@ -305,6 +315,15 @@ public final class DockerRuntime implements ContainerRuntime {
   JsonNode containers(String label) throws InterruptedException {
     return engine.list(
         "/containers/json?all=true&" + Engine.filters(Map.of("label", List.of(label))));
+  }
+
+  @Override
+  public Optional<RoleFiles> roleFiles() {
+    return Optional.of(roles);
+  }
+
+  RoleFiles roles() {
+    return roles;
   }
 
   @Override

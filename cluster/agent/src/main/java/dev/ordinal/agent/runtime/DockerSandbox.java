@@ -146,12 +146,17 @@ final class DockerSandbox implements TaskSandbox {
       throws StartFailed, InterruptedException {
     ContainerShape shape = prepare();
     try {
-      ObjectNode request = shape.of(container, volumes.provide(container, engine));
+      ObjectNode request =
+          shape.of(runtime.roles().equip(task, container), volumes.provide(container, engine));
+      mountRole(request);
       request.put("Image", runtime.images().choose(container.image(), digest(container)));
       new GpuVariables(task.gpuIds(container.name()), runtime.hasGpus()).setIn(request);
       FrameworkDefaults.setIn(
           request, gpus.hasUnifiedMemory(task.gpuIds(container.name())), engine);
       runtime.openFiles().setIn(request);
+      if (task.sandbox().isPresent()) {
+        DockerSandboxes.boundVolumes(request, container, task.sandbox().get(), engine);
+      }
       run(container.name(), DockerLogLimits.apply(request, runtime.info()));
     } catch (Engine.Refused refused) {
       throw new StartFailed(
@@ -161,6 +166,20 @@ final class DockerSandbox implements TaskSandbox {
     hasStarted = true;
     runtime.directory().orElseThrow().sources().noteStart(task, false);
     return started(container).orElseThrow(() -> StartFailed.here("it was removed as it started"));
+  }
+
+  /** It is no {@code Bind}, for which Docker would create an empty folder on another machine. */
+  private void mountRole(ObjectNode request) {
+    task.role()
+        .flatMap(_ -> runtime.roles().folder(task.arn()))
+        .ifPresent(folder ->
+            request
+                .withArray("/HostConfig/Mounts")
+                .addObject()
+                .put("Type", "bind")
+                .put("Source", folder.toString())
+                .put("Target", RoleFiles.IN_CONTAINER)
+                .put("ReadOnly", true));
   }
 
   @Override
@@ -335,6 +354,7 @@ final class DockerSandbox implements TaskSandbox {
     }
     DockerRuntime.removeCgroup(task.arn(), runtime.cgroups());
     runtime.images().release(task.arn());
+    runtime.roles().release(task.arn());
     runtime.directory().orElseThrow().hostsFiles().remove(task.arn());
     if (hasStarted && !hasPause && task.volumes().isEmpty()) {
       runtime.leaves(

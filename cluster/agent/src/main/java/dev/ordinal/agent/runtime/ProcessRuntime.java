@@ -27,9 +27,13 @@ import java.util.concurrent.ConcurrentMap;
  */
 public final class ProcessRuntime implements ContainerRuntime {
 
+  /** No task has this ID. */
+  private static final String ROLES = "ordinal.roles";
+
   private final Path folder;
   private final Duration patience;
   private final OutputStore output;
+  private final RoleFiles roles;
   private final boolean hasGpus;
   private final ProcessTags tags;
   private final TaskFolders folders;
@@ -66,6 +70,7 @@ public final class ProcessRuntime implements ContainerRuntime {
     this.hasGpus = hasGpus;
     this.output = output;
     this.folder = folder;
+    this.roles = new RoleFiles(folder.resolve(ROLES), false);
     this.patience = patience;
     this.folders = new TaskFolders(folder, this::isInUse);
     closeOldFolders(folder);
@@ -143,6 +148,15 @@ public final class ProcessRuntime implements ContainerRuntime {
   }
 
   @Override
+  public Optional<RoleFiles> roleFiles() {
+    return Optional.of(roles);
+  }
+
+  RoleFiles roles() {
+    return roles;
+  }
+
+  @Override
   public OutputStore output() {
     return output;
   }
@@ -168,6 +182,7 @@ public final class ProcessRuntime implements ContainerRuntime {
   /** Keeps the task's folder for {@link #sweep}. */
   @Override
   public void forget(String task) {
+    roles.release(task);
     folders.endReported(ContainerSettings.id(task));
   }
 
@@ -178,6 +193,7 @@ public final class ProcessRuntime implements ContainerRuntime {
 
   private boolean isInUse(Path task) {
     return task.toAbsolutePath().equals(output.folder())
+        || task.endsWith(ROLES)
         || running.keySet().stream().anyMatch(home -> home.startsWith(task));
   }
 

@@ -91,7 +91,7 @@ final class ProcessSandbox implements TaskSandbox {
   @Override
   public synchronized RunningContainer start(PayloadMessage.OfContainer container)
       throws StartFailed, InterruptedException {
-    ProcessContainer running = launch(container);
+    ProcessContainer running = launch(runtime.roles().equip(task, container));
     started.put(container.name(), running);
     return running;
   }
@@ -192,6 +192,7 @@ final class ProcessSandbox implements TaskSandbox {
   @Override
   public synchronized void release() {
     ports.release();
+    runtime.roles().release(task.arn());
     task.containers().forEach(container -> runtime.ended(folder.resolve(container.name())));
   }
 }

@@ -9,6 +9,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.Versions;
 import dev.ordinal.manager.model.Attribute;
+import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.DockerLabels;
@@ -22,6 +23,7 @@ import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Tags;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskDefinition.RuntimePlatform;
+import dev.ordinal.manager.model.TaskRole;
 import dev.ordinal.manager.network.ClusterFeatures;
 import dev.ordinal.manager.network.Provided;
 import dev.ordinal.manager.placement.DefinitionRules;
@@ -76,7 +78,8 @@ record DefinitionCalls(ApiContext site) {
         ApiRequest.given(asked.containerDefinitions(), "containerDefinitions");
     TaskDefinition first = definition(asked, 1, sent, List.of());
     DefinitionRules.check(first);
-    DefinitionRights.requireUse(request.rights(), first);
+    List<Attribute> required = required(first);
+    DefinitionRights.requireUse(request.rights(), definition(asked, 1, sent, required));
     int length = ApiRequest.JSON.write(first).length();
     if (length > LENGTH_MAX) {
       throw EcsException.client(
@@ -90,7 +93,7 @@ record DefinitionCalls(ApiContext site) {
     // Stored without host ports, so that no scheduler reserves one.
     List<ContainerDefinition> containers =
         first.isAwsvpc() ? sent.stream().map(ContainerDefinition::onFreeHostPorts).toList() : sent;
-    List<Attribute> required = RequiredAttributes.of(first);
+
     TaskDefinition registered =
         site.change(draft -> {
           int revision = draft.lastRevision(first.family()) + 1;
@@ -108,8 +111,27 @@ record DefinitionCalls(ApiContext site) {
         warnings.isEmpty() ? null : warnings);
   }
 
-  /** Names the file systems for which no cluster has a source. */
+  /** An older manager would run a definition for a caller without the right to use its role. */
+  private List<Attribute> required(TaskDefinition definition) {
+    return RequiredAttributes.of(definition).stream()
+        .filter(each ->
+            !each.name().equals(Capabilities.TASK_ROLE)
+                || Versions.allow(site.store().latest(), ClusterLevel.V0_10))
+        .toList();
+  }
+
   private List<String> warnings(TaskDefinition definition) {
+    List<String> warnings = new ArrayList<>(missingSources(definition));
+    if (TaskRole.isNamed(definition.taskRoleArn()) && TaskRole.of(definition).isEmpty()) {
+      warnings.add(
+          "The taskRoleArn has no effect. Upgrade all managers, and register"
+              + " the definition again.");
+    }
+    return warnings;
+  }
+
+  /** Names the file systems for which no cluster has a source. */
+  private List<String> missingSources(TaskDefinition definition) {
     return Provided.fileSystemsOf(definition)
         .filter(id ->
             site.store().latest().all(FeatureRows.CLUSTERS).stream()

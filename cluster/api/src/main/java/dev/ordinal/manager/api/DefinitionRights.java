@@ -6,6 +6,7 @@ import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.model.TaskRole;
 import dev.ordinal.manager.secrets.syntax.SecretReference;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,8 +24,9 @@ public final class DefinitionRights {
     return Realm.name(Realm.Kind.TASK_DEFINITION, definition).split(":", 2)[0];
   }
 
-  /** Requires the rights to read {@code definition} and to use all its secrets. */
+  /** Requires the rights to read {@code definition}, and to use its role and all its secrets. */
   public static void requireUse(Rights rights, TaskDefinition definition) {
+    requireRole(rights, definition);
     if (rights.hasAll(true)) {
       return;
     }
@@ -33,6 +35,10 @@ public final class DefinitionRights {
         .flatMap(container -> references(container).stream())
         .flatMap(DefinitionRights::names)
         .forEach(name -> rights.require(ClusterRight.USE_SECRET, name));
+  }
+
+  static void requireRole(Rights rights, TaskDefinition definition) {
+    TaskRole.of(definition).ifPresent(role -> rights.require(ClusterRight.USE_ROLE, role));
   }
 
   private static List<String> references(ContainerDefinition container) {

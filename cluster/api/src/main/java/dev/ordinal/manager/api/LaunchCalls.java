@@ -14,6 +14,8 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Confinements;
 import dev.ordinal.manager.catalog.LimitRows;
 import dev.ordinal.manager.catalog.Premises;
+import dev.ordinal.manager.catalog.Sandboxes;
+import dev.ordinal.manager.catalog.TaskRoles;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.catalog.VolumeRows;
@@ -309,12 +311,13 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
     caller.requireMachine(definition, false);
     caller.requireGroup(tasks.rules().group());
     caller.requireUse(Entitlement.OF_REQUEST, tasks.entitlement());
+    Sandboxes.check(seen, cluster, tasks.entitlement().share(), tasks.definition());
     VolumeRows.check(
         seen,
         cluster,
         VolumeUse.of(tasks.entitlement().share(), caller.isOfTeam(), definition),
         List.of());
-    return tasks;
+    return tasks.inSandbox(seen);
   }
 
   private static TaskOptions options(
@@ -338,7 +341,11 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
         asked.enableExecuteCommand(),
         network(asked, "subnets"),
         network(asked, "securityGroups"),
-        Confinements.addTo(Tags.with(inherited, ApiRequest.orEmpty(asked.tags())), seen, caller),
+        TaskRoles.addTo(
+            Confinements.addTo(
+                Tags.with(inherited, ApiRequest.orEmpty(asked.tags())), seen, caller),
+            asked.overrides(),
+            seen),
         new TaskRequest(
             ApiRequest.clientToken(asked.clientToken(), asked),
             text(asked.referenceId(), "referenceId"),

@@ -10,6 +10,7 @@ import dev.ordinal.manager.catalog.CommonNames;
 import dev.ordinal.manager.catalog.Confinements;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.FeatureRows;
+import dev.ordinal.manager.catalog.Sandboxes;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.VolumeRows;
 import dev.ordinal.manager.model.Confinement;
@@ -68,6 +69,14 @@ public record ServiceAdmission(Catalog seen, Ownership caller) {
       TaskDefinition _ = Confinement.apply(tags, definition); // Checks the size.
       requireOwnTargets(managed);
     }
+    checkDefinition(draft, service, tags);
+  }
+
+  /** Makes the checks that concern every caller. */
+  private void checkDefinition(Draft draft, Service service, List<Tag> tags) {
+    TaskDefinition definition = draft.definition(service.taskDefinition()).orElseThrow();
+    DefinitionRights.requireRole(caller.rights(), definition);
+    Sandboxes.check(draft, caller.cluster(), ServiceRecords.share(tags), definition);
   }
 
   /** Checks a service that is deployed or grows. A team confines it, whoever has created it. */
@@ -79,6 +88,8 @@ public record ServiceAdmission(Catalog seen, Ownership caller) {
     if (caller.isOfTeam()) {
       admit(draft, managed, tags);
       draft.setTags(ResourceName.ofService(caller.cluster(), before.serviceName()), tags);
+    } else {
+      checkDefinition(draft, managed.service(), tags);
     }
     checkVolumes(draft, managed.service(), tags, replaced);
     if (Confinement.in(tags).isPresent()) {

@@ -7,6 +7,7 @@ import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Attribution;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.catalog.Sandboxes;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.catalog.Versioned;
@@ -80,6 +81,9 @@ record TagCalls(ApiContext site) {
         caller.requireChange(
             usual, rights.hasAll(true) ? usual : usual.with(before), usual.with(after));
         Confinement.in(before).ifPresent(each -> requireSameTeam(each, after));
+        seen.definition(service.taskDefinition())
+            .ifPresent(definition ->
+                Sandboxes.check(seen, resource.cluster(), ServiceRecords.share(after), definition));
       }
     }
   }

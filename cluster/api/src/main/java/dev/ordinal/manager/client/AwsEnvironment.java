@@ -25,6 +25,8 @@ public final class AwsEnvironment {
   public static final String ACCESS_KEY = "AWS_ACCESS_KEY_ID";
   public static final String SECRET_KEY = "AWS_SECRET_ACCESS_KEY";
   public static final String PROFILE = "AWS_PROFILE";
+  public static final String WEB_TOKEN_FILE = "AWS_WEB_IDENTITY_TOKEN_FILE";
+  public static final String STORE_TOKEN_FILE = "ORDINAL_TOKEN_FILE";
 
   /** The addresses of the store behind the endpoint. Verbs for that store go to the endpoint. */
   public static final String STORE = "ORDINAL_ENDPOINT_STORE";
@@ -52,7 +54,10 @@ public final class AwsEnvironment {
     return variable("AWS_ENDPOINT_URL_ECS").or(() -> variable("AWS_ENDPOINT_URL"));
   }
 
-  /** Signs with the key of the variables, or else of the profile; empty: there is none. */
+  /**
+   * Signs with the key of the variables, or else of the profile, or else with the token of a task's
+   * role; empty: there is none.
+   */
   public Optional<Signer> signer() {
     return signer(Map.of(), ANY_REGION);
   }
@@ -66,7 +71,15 @@ public final class AwsEnvironment {
         .findFirst()
         .or(() -> key(this::variable))
         .or(() -> key(name -> ofProfile(name.toLowerCase(Locale.ROOT))))
-        .map(key -> new Signer(key.getKey(), key.getValue(), region));
+        .map(key -> new Signer(key.getKey(), key.getValue(), region))
+        .or(() -> tokenOfRole().map(Signer::ofToken));
+  }
+
+  /** An agent sets both variables. One alone names a token that is not meant for managers. */
+  private Optional<Path> tokenOfRole() {
+    return variable(WEB_TOKEN_FILE)
+        .filter(file -> file.equals(variables.get(STORE_TOKEN_FILE)))
+        .map(Path::of);
   }
 
   private static Optional<Map.Entry<String, String>> key(

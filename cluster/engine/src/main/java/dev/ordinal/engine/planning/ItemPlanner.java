@@ -19,6 +19,7 @@ import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.Premises;
 import dev.ordinal.manager.catalog.RecentFailures;
 import dev.ordinal.manager.catalog.ReservationWrites;
+import dev.ordinal.manager.catalog.Sandboxes;
 import dev.ordinal.manager.model.ArnFormat;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
@@ -182,7 +183,7 @@ public final class ItemPlanner {
     Fleet fleet = room.expecting(expected);
     var occasion = new TaskTemplate.Occasion(seen, arns, now);
     RecentFailures failures = RecentFailures.in(seen, cluster);
-    GangItem gang = GangItem.of(item, this::need);
+    GangItem gang = GangItem.of(item, template -> need(template, seen));
     List<String> fixed =
         gang == null
             ? List.of()
@@ -192,13 +193,13 @@ public final class ItemPlanner {
     }
     List<Launch> launches = new ArrayList<>();
     for (NewTask task : item.tasks()) {
-      Need need = need(task.template());
+      Need need = need(task.template(), seen);
       List<Instance> places =
           gang != null
               ? List.of(fleet.instance(fixed.get(launches.size())).orElseThrow())
               : places(
                   new Planner(fleet, chance, assumed::isContested),
-                  task,
+                  new Wanted(task, need),
                   failures.count(task.template().definition().taskDefinitionArn(), now),
                   hasReserved ? 1 : placesMax(item, task, attempts),
                   attempts > 0);
@@ -240,11 +241,15 @@ public final class ItemPlanner {
     return false;
   }
 
-  private Need need(TaskTemplate template) {
+  /** It includes the sandbox of the share, which a scheduler may not have seen yet. */
+  private Need need(TaskTemplate template, Catalog seen) {
     if (needs.size() == DEFINITIONS_MAX) {
       needs.clear();
     }
-    return needs.computeIfAbsent(template.definition(), Needs::of);
+    Need own = needs.computeIfAbsent(template.definition(), Needs::of);
+    return Sandboxes.of(seen, cluster, template.entitlement().share())
+        .map(sandbox -> sandbox.applyTo(own))
+        .orElse(own);
   }
 
   /** Returns why a pause or a ceiling refuses the item. */
@@ -253,7 +258,7 @@ public final class ItemPlanner {
     Map<String, Resources> wanted = new HashMap<>();
     for (NewTask task : item.tasks()) {
       Entitlement who = task.template().entitlement();
-      Need need = need(task.template());
+      Need need = need(task.template(), assumed.seen());
       Resources sum = wanted.merge(who.share(), Resources.of(need), Resources::plus);
       Optional<WaitReason> why =
           limits.refusal(who, item.reservation(), sum, assumed.ofShare(who.share()));
@@ -331,14 +336,17 @@ public final class ItemPlanner {
     return isFixed || (canRetryCheaply && !conflicts.isHigh()) ? 1 : settings.alternatives();
   }
 
+  private record Wanted(NewTask task, Need need) {}
+
   /** Returns the instances that the launch names, the best first. */
   private List<Instance> places(
       Planner planner,
-      NewTask task,
+      Wanted wanted,
       Map<String, Integer> failures,
       int placesMax,
       boolean wasRefused) {
-    Need need = need(task.template());
+    NewTask task = wanted.task;
+    Need need = wanted.need;
     Rules rules = task.template().rules();
     List<Instance> places = new ArrayList<>();
     while (places.size() < placesMax) {

@@ -124,25 +124,26 @@ public final class WaitingUnit {
         seen.definition(task.taskDefinitionArn())
             .orElseThrow(() -> EcsException.client("its task definition is missing"));
     return new TaskTemplate(
-        task.clusterName(),
-        definition,
-        ProviderRows.restrict(
-            seen,
-            PlacementRules.of(
-                task.group(), definition, placement.constraints(), placement.strategies()),
-            Stream.ofNullable(setup.capacityProviderName()).toList()),
-        task.overrides(),
-        task.startedBy(),
-        false,
-        new TaskOptions(
-            setup.launchType(),
-            setup.platformVersion(),
-            setup.capacityProviderName(),
-            setup.enableExecuteCommand(),
-            placement.subnets(),
-            placement.securityGroups(),
-            row.tags(),
-            setup.request().waitingSince(task.createdAt())),
-        task.entitlement());
+            task.clusterName(),
+            definition,
+            ProviderRows.restrict(
+                seen,
+                PlacementRules.of(
+                    task.group(), definition, placement.constraints(), placement.strategies()),
+                Stream.ofNullable(setup.capacityProviderName()).toList()),
+            task.overrides(),
+            task.startedBy(),
+            false,
+            new TaskOptions(
+                setup.launchType(),
+                setup.platformVersion(),
+                setup.capacityProviderName(),
+                setup.enableExecuteCommand(),
+                placement.subnets(),
+                placement.securityGroups(),
+                row.tags(),
+                setup.request().waitingSince(task.createdAt())),
+            task.entitlement())
+        .inSandbox(seen);
   }
 }

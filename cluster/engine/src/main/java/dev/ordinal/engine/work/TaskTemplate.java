@@ -5,6 +5,7 @@ import dev.ordinal.manager.attempt.Overruns;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.LimitRows;
+import dev.ordinal.manager.catalog.Sandboxes;
 import dev.ordinal.manager.catalog.TaskChecks;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.catalog.Versioned;
@@ -23,6 +24,8 @@ import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskLimits;
 import dev.ordinal.manager.model.TaskRequest;
+import dev.ordinal.manager.model.TaskRole;
+import dev.ordinal.manager.model.TaskSetup;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.model.UnplacedTask;
 import dev.ordinal.manager.placement.DefinitionRules;
@@ -44,7 +47,8 @@ import tools.jackson.databind.json.JsonMapper;
  * Holds what new tasks have in common.
  *
  * @param cluster its name
- * @param definition with the resources of the overrides, and the confinement among the tags
+ * @param definition with the resources of the overrides, and the confinement and role that the tags
+ *     confirm
  * @param rules with the group of the tasks
  * @param overrides with an entry for each container, as clients expect
  * @param looksAtTasks whether a start is refused if the instance's tasks have changed since the
@@ -74,6 +78,7 @@ public record TaskTemplate(
       DefinitionRules.checkResources(definition);
     }
     definition = Confinement.apply(options.tags(), definition);
+    definition = TaskRole.apply(options.tags(), overrides, definition);
   }
 
   /** Creates a template without options, with the default precedence and share of the group. */
@@ -115,6 +120,22 @@ public record TaskTemplate(
   public TaskTemplate with(Entitlement other) {
     return new TaskTemplate(
         cluster, definition, rules, overrides, startedBy, looksAtTasks, options, other);
+  }
+
+  /** Returns the template for the instances that can enforce the sandbox of its share. */
+  public TaskTemplate inSandbox(Catalog seen) {
+    return Sandboxes.of(seen, cluster, entitlement.share())
+        .map(sandbox ->
+            new TaskTemplate(
+                cluster,
+                sandbox.applyTo(definition),
+                rules,
+                overrides,
+                startedBy,
+                looksAtTasks,
+                options,
+                entitlement))
+        .orElse(this);
   }
 
   public TaskTemplate lookingAtTasks() {
@@ -234,6 +255,13 @@ public record TaskTemplate(
     List<Container> containers = containers(id, occasion);
     Optional<ContainerInstance> host =
         instance == null ? Optional.empty() : occasion.seen().instance(cluster, instance);
+    TaskSetup setup =
+        options.setup(
+            "awsvpc".equals(definition.networkMode()) ? id(id + "/network", 0) : null,
+            host.map(ContainerInstance::attributes).orElse(List.of()),
+            host.flatMap(each -> NoEffect.on(each, definition, options.securityGroups())),
+            entitlement.equals(Entitlement.ofGroup(rules.group())) ? null : entitlement,
+            limits(occasion.seen()));
     return new Task(
         containers.getFirst().taskArn(),
         arns.realm().arn(Realm.Kind.CLUSTER, cluster),
@@ -248,12 +276,9 @@ public record TaskTemplate(
         Long.toString(need.cpu()),
         Long.toString(need.memory()),
         Task.Progress.begun(containers),
-        options.setup(
-            "awsvpc".equals(definition.networkMode()) ? id(id + "/network", 0) : null,
-            host.map(ContainerInstance::attributes).orElse(List.of()),
-            host.flatMap(each -> NoEffect.on(each, definition, options.securityGroups())),
-            entitlement.equals(Entitlement.ofGroup(rules.group())) ? null : entitlement,
-            limits(occasion.seen())));
+        Sandboxes.of(occasion.seen(), cluster, entitlement.share())
+            .map(each -> each.mark(setup))
+            .orElse(setup));
   }
 
   /** Returns when a task that is launched at this time will have ended; see {@link Overruns}. */

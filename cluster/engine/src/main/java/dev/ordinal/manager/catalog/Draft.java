@@ -67,6 +67,7 @@ public final class Draft extends Catalog {
     if (!cluster.isActive()) {
       view.delete(Keys.SHARING.key(cluster.clusterName()));
       delete(LimitRows.SHELF, cluster.clusterName());
+      delete(Sandboxes.SHELF, cluster.clusterName());
       delete(FeatureRows.CLUSTERS, cluster.clusterName());
       PoolRow.deleteAll(this, cluster.clusterName());
       deleteAll(Confinements.DEFAULTS.in(cluster.clusterName()));

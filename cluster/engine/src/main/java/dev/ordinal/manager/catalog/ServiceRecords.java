@@ -149,9 +149,11 @@ public final class ServiceRecords {
     return seen.tags(ResourceName.ofService(service.clusterName(), service.serviceName()));
   }
 
-  /** Returns a definition as the service runs it, with its {@link Confinement}. */
+  /** Returns a definition as the service runs it, with its {@link Confinement} and sandbox. */
   public static Optional<TaskDefinition> definition(Catalog seen, Service service, String arn) {
-    return seen.definition(arn).map(found -> Confinement.apply(tags(seen, service), found));
+    return seen.definition(arn)
+        .map(found -> Confinement.apply(tags(seen, service), found))
+        .map(found -> Sandboxes.apply(seen, service.clusterName(), share(seen, service), found));
   }
 
   /** Returns the demand of the service with all its deployments. */
@@ -173,7 +175,11 @@ public final class ServiceRecords {
    * Returns the service's share. Unlike {@link #entitlement}, it accepts tags that are not valid.
    */
   public static String share(Catalog seen, Service service) {
-    List<Tag> tags = tags(seen, service);
+    return share(tags(seen, service));
+  }
+
+  /** The same for a service with these tags. */
+  public static String share(List<Tag> tags) {
     return Confinement.in(tags)
         .map(Confinement::team)
         .or(() ->

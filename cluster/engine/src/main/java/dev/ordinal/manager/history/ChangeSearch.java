@@ -5,6 +5,7 @@ import com.google.common.collect.Comparators;
 import com.google.common.collect.Iterators;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
+import dev.ordinal.common.TaskIdentity;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.ChangeRecord;
@@ -94,7 +95,9 @@ public record ChangeSearch(
 
   private boolean matches(ChangeRecord record) {
     return (record.cluster() == null || cluster.equals(record.cluster()))
-        && (caller.isEmpty() || caller.equals(record.caller()))
+        && (caller.isEmpty()
+            || caller.equals(record.caller())
+            || caller.equals(TaskIdentity.grantee(record.caller())))
         && (resource.isEmpty() || record.resources().stream().anyMatch(this::isMeant));
   }
 

@@ -19,6 +19,7 @@ import dev.ordinal.manager.protocol.Admission;
 import dev.ordinal.manager.protocol.AgentStatus;
 import dev.ordinal.manager.protocol.Heartbeat;
 import dev.ordinal.manager.protocol.PayloadMessage;
+import dev.ordinal.manager.roles.RoleTokens;
 import dev.ordinal.manager.secrets.SecretReader;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -58,6 +60,7 @@ public final class AgentSession {
   private final DirectorySession directory;
   private final ShutdownSession shutdown;
   private final Duration heartbeat;
+  private final TokenDelivery tokens;
   private final Mailbox<Signal> signals;
 
   /** The last status sent for each task, by ID. */
@@ -84,7 +87,7 @@ public final class AgentSession {
   AgentSession(
       ClusterStore store,
       AgentRecords records,
-      Supplier<SecretReader> secrets,
+      Credentials credentials,
       AgentLink link,
       Duration heartbeat,
       Directories directories) {
@@ -92,7 +95,8 @@ public final class AgentSession {
     this.signals = new Mailbox<>(host, Integer.MAX_VALUE);
     this.openedNanos = host.nanoTime();
     this.heartbeatNanos = openedNanos;
-    this.secrets = secrets;
+    this.secrets = credentials.secrets();
+    this.tokens = new TokenDelivery(credentials.tokens(), records.name());
     this.store = store;
     this.records = records;
     this.name = records.name();
@@ -101,6 +105,13 @@ public final class AgentSession {
     this.shutdown = new ShutdownSession(store, name);
     this.heartbeat = heartbeat;
   }
+
+  /**
+   * The sources of what tasks must keep secret.
+   *
+   * @param secrets makes a reader for each payload
+   */
+  public record Credentials(Supplier<SecretReader> secrets, RoleTokens tokens) {}
 
   /** The instance that the agent belongs to. */
   record Name(String cluster, String instance) {}
@@ -293,9 +304,23 @@ public final class AgentSession {
       }
       heartbeatNanos = host.nanoTime();
       beat();
+      renewTokens();
       if (isDelayed) {
         return General.RETRY;
       }
+    }
+  }
+
+  private void renewTokens() {
+    Catalog seen = store.latest();
+    SortedMap<String, String> batch = new TreeMap<>();
+    try {
+      tokens.renew(seen, host.clock().instant(), batch);
+    } catch (RuntimeException failure) {
+      LOG.atWarn().setCause(failure).log("the tokens of tasks cannot be renewed; trying again");
+    }
+    if (!batch.isEmpty()) {
+      link.send(Payloads.frame(PayloadMessage.TYPE, payload(seen, List.of(), batch)));
     }
   }
 
@@ -362,6 +387,7 @@ public final class AgentSession {
   /** Sends those of {@code candidates} whose desired status the agent does not know. */
   private void send(Catalog catalog, List<Task> candidates) {
     List<PayloadMessage.OfTask> tasks = new ArrayList<>();
+    SortedMap<String, String> batch = new TreeMap<>();
     TaskMessages messages =
         new TaskMessages(store, catalog, secrets.get(), new ChargeCheck(store, catalog, taken));
     for (Task task : candidates) {
@@ -375,6 +401,7 @@ public final class AgentSession {
               .of(task)
               .ifPresentOrElse(
                   message -> {
+                    tokens.begin(task, message, host.clock().instant(), batch);
                     tasks.add(message);
                     told.put(id, desired);
                   },
@@ -384,7 +411,8 @@ public final class AgentSession {
           LOG.atWarn()
               .addKeyValue("task", task.taskArn())
               .setCause(unavailable)
-              .log("the store did not answer about a task's secrets or charge; trying again");
+              .log(
+                  "the store did not answer about a task's secrets, token or charge; trying again");
         } catch (RuntimeException fault) {
           told.put(id, desired);
           // The instance's other tasks must still be sent.
@@ -396,18 +424,20 @@ public final class AgentSession {
       }
     }
     if (!tasks.isEmpty()) {
-      link.send(Payloads.frame(PayloadMessage.TYPE, payload(catalog, tasks)));
+      link.send(Payloads.frame(PayloadMessage.TYPE, payload(catalog, tasks, batch)));
     }
   }
 
   /** Agents expect ascending sequence numbers, also after a change of managers. Order IDs are. */
-  private PayloadMessage payload(Catalog catalog, List<PayloadMessage.OfTask> tasks) {
+  private PayloadMessage payload(
+      Catalog catalog, List<PayloadMessage.OfTask> tasks, SortedMap<String, String> batch) {
     return new PayloadMessage(
         catalog.cluster(name.cluster()).orElseThrow().clusterArn(),
         catalog.instance(name.cluster(), name.instance()).orElseThrow().containerInstanceArn(),
         host.randomUuid().toString(),
         catalog.order(),
         host.clock().millis(),
-        tasks);
+        tasks,
+        tokens.message(batch));
   }
 }

@@ -15,14 +15,13 @@ import dev.ordinal.manager.directory.Directories;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.protocol.Admission;
-import dev.ordinal.manager.secrets.SecretReader;
+import dev.ordinal.manager.roles.RoleTokens;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The agents that are connected to this manager. */
@@ -31,7 +30,7 @@ public final class AgentSessions {
   private final Presence presence;
   private final PeerManagers peers;
   private final Directories directories;
-  private final Supplier<SecretReader> secrets;
+  private final AgentSession.Credentials credentials;
 
   /** The latest session of each instance. */
   private final ConcurrentMap<AgentSession.Name, AgentSession> sessions = new ConcurrentHashMap<>();
@@ -40,25 +39,30 @@ public final class AgentSessions {
       ClusterStore store,
       Presence presence,
       PeerManagers peers,
-      Supplier<SecretReader> secrets,
+      AgentSession.Credentials credentials,
       Directories directories) {
     this.directories = directories;
     this.peers = peers;
-    this.secrets = secrets;
+    this.credentials = credentials;
     this.store = store;
     this.presence = presence;
   }
 
-  /** {@code secrets} makes a reader for each payload. */
+  /** Begins to follow the store. */
   public static AgentSessions on(
       ClusterStore store,
       Presence presence,
       PeerManagers peers,
-      Supplier<SecretReader> secrets,
+      AgentSession.Credentials credentials,
       Directories directories) {
-    AgentSessions sessions = new AgentSessions(store, presence, peers, secrets, directories);
+    AgentSessions sessions = new AgentSessions(store, presence, peers, credentials, directories);
     store.watch(sessions::tell);
     return sessions;
+  }
+
+  /** The tokens that these agents get for their tasks. */
+  public RoleTokens tokens() {
+    return credentials.tokens();
   }
 
   /** Whether an instance with this name or ARN is registered. */
@@ -85,7 +89,7 @@ public final class AgentSessions {
     AgentRecords records =
         new AgentRecords(store, presence, name, peers.nameConnection(), incarnation);
     AgentSession session =
-        new AgentSession(store, records, secrets, link, AgentSession.HEARTBEAT, directories);
+        new AgentSession(store, records, credentials, link, AgentSession.HEARTBEAT, directories);
     boolean isAccepted = accept(name, session);
     var _ =
         store

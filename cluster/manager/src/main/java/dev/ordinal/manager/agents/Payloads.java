@@ -9,6 +9,7 @@ import dev.ordinal.manager.model.ServerChecks;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskDefinition.Volume;
+import dev.ordinal.manager.model.TaskRole;
 import dev.ordinal.manager.network.Provisions;
 import dev.ordinal.manager.protocol.Frame;
 import dev.ordinal.manager.protocol.PayloadMessage;
@@ -76,10 +77,11 @@ final class Payloads {
         definition.ipcMode(),
         task.progress().containers().stream().flatMap(Payloads::gpus).toList(),
         task.progress().lastStatus(),
-        launch(task, provisions, role));
+        launch(task, definition, provisions, role));
   }
 
-  private static PayloadMessage.OfLaunch launch(Task task, Provisions provisions, Role role) {
+  private static PayloadMessage.OfLaunch launch(
+      Task task, TaskDefinition definition, Provisions provisions, Role role) {
     List<PayloadMessage.OfChecks> checks =
         task.progress().containers().stream()
             .map(each ->
@@ -100,7 +102,9 @@ final class Payloads {
         provisions.equals(Provisions.NONE) ? null : provisions,
         role.isDaemon() ? true : null,
         checks.isEmpty() ? null : checks,
-        role.needsFreshImages() ? true : null);
+        role.needsFreshImages() ? true : null,
+        TaskRole.of(definition).orElse(null),
+        null);
   }
 
   private static Stream<Association> gpus(Container container) {

@@ -3,11 +3,13 @@ package dev.ordinal.manager.agents;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.common.Printable;
 import dev.ordinal.engine.quota.ChargeCheck;
+import dev.ordinal.manager.access.SandboxRules;
 import dev.ordinal.manager.access.VolumeUse;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Confinements;
+import dev.ordinal.manager.catalog.Sandboxes;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.VolumeRows;
 import dev.ordinal.manager.directory.Rendezvous;
@@ -19,14 +21,17 @@ import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.ResourceName;
+import dev.ordinal.manager.model.Sandbox;
 import dev.ordinal.manager.model.ServiceDeployment;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.model.TaskRole;
 import dev.ordinal.manager.network.Provisions;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import dev.ordinal.manager.secrets.SecretReader;
 import dev.ordinal.manager.secrets.UnusableSecretException;
+import dev.ordinal.manager.waiting.WaitWords;
 import dev.ordinal.workload.Workloads;
 import java.util.HashMap;
 import java.util.List;
@@ -49,7 +54,7 @@ record TaskMessages(
 
   /**
    * The message for {@code task}. A task that lacks a secret to start, its definition, or a part of
-   * its capacity, is stopped.
+   * its capacity, is stopped. So is one that cannot start in the sandbox of its share.
    *
    * @return empty if the task is left to a later payload
    * @throws OrdinalException if a secret cannot be read now
@@ -61,6 +66,7 @@ record TaskMessages(
                 ? Charges.definition(catalog, task)
                 : catalog.definition(task.taskDefinitionArn()))
             .map(found -> Confinement.apply(tags, found.with(task.overrides())))
+            .map(found -> TaskRole.apply(tags, task.overrides(), found))
             .map(new Rendezvous(store, task)::inItsMode)
             .orElse(null);
     if (definition == null) {
@@ -72,7 +78,15 @@ record TaskMessages(
       fail(task, NO_LIMITS, now -> !now.isRunning());
       return Optional.empty();
     }
-    Optional<PayloadMessage.OfTask> message = of(task, definition);
+    Optional<Sandbox> sandbox = Sandboxes.toDeliver(catalog, task);
+    Optional<String> objection =
+        isToStart ? objection(task, definition, sandbox) : Optional.empty();
+    if (objection.isPresent()) {
+      fail(task, objection.get(), now -> !now.isRunning());
+      return Optional.empty();
+    }
+    Optional<PayloadMessage.OfTask> message =
+        of(task, sandbox.isPresent() ? SandboxedPayloads.withoutNetwork(definition) : definition);
     String cluster = task.clusterName();
     if (isToStart && message.isPresent()) {
       VolumeRows.note(
@@ -80,12 +94,32 @@ record TaskMessages(
           cluster,
           VolumeUse.of(task.entitlement().share(), confinement != null, definition));
     }
-    return confinement == null
-        ? message
-        : message.map(payload ->
-            ConfinedPayloads.of(
-                payload,
-                name -> VolumeRows.of(catalog, cluster, name).nameFor(confinement.team())));
+    Optional<PayloadMessage.OfTask> confined =
+        confinement == null
+            ? message
+            : message.map(payload ->
+                ConfinedPayloads.of(
+                    payload,
+                    name -> VolumeRows.of(catalog, cluster, name).nameFor(confinement.team())));
+    return confined.map(
+        payload -> sandbox.map(each -> SandboxedPayloads.of(payload, each)).orElse(payload));
+  }
+
+  /**
+   * Every task passes here, whoever has placed it and whenever. An agent without a capability would
+   * ignore what needs it.
+   */
+  private Optional<String> objection(
+      Task task, TaskDefinition definition, Optional<Sandbox> sandbox) {
+    ContainerInstance instance =
+        catalog.instance(task.clusterName(), task.instanceId()).orElseThrow();
+    Optional<String> lack =
+        TaskRole.of(definition).isPresent() && !instance.has(Capabilities.TASK_ROLE)
+            ? Optional.of(Capabilities.TASK_ROLE)
+            : sandbox.flatMap(each -> each.lackOf(instance));
+    return sandbox
+        .flatMap(each -> SandboxRules.objection(task.entitlement().share(), each, definition))
+        .or(() -> lack.map(name -> "the instance lacks " + WaitWords.attribute(name)));
   }
 
   private Optional<PayloadMessage.OfTask> of(Task task, TaskDefinition definition) {

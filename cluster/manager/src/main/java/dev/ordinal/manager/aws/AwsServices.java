@@ -1,5 +1,6 @@
 package dev.ordinal.manager.aws;
 
+import dev.ordinal.common.TaskIdentity;
 import dev.ordinal.http.ErrorText;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
@@ -151,7 +152,9 @@ public final class AwsServices {
         "UserId",
         user,
         "Arn",
-        "arn:aws:iam::%s:user/%s".formatted(account, user));
+        TaskIdentity.subjectOf(user)
+            .map(subject -> StsCalls.assumedRole(site.realm(), subject))
+            .orElse("arn:aws:iam::%s:user/%s".formatted(account, user)));
   }
 
   /** Ordinal's secrets have no tags, so a search by tag finds none. */

@@ -49,7 +49,7 @@ record Ec2Query(List<String> ids, Map<String, List<String>> filters) {
     return filters.isEmpty() ? idName : idName + ", or by the filters " + filters;
   }
 
-  private static Map<String, List<String>> decode(String form) {
+  static Map<String, List<String>> decode(String form) {
     if (form.chars().filter(each -> each == '&' || each == ';').count() >= PARAMETERS_MAX) {
       throw AwsException.invalid("A call has at most %d parameters. Split it.", PARAMETERS_MAX);
     }

@@ -2,6 +2,7 @@ package dev.ordinal.manager.aws;
 
 import com.google.common.hash.Hashing;
 import dev.ordinal.client.OrderId;
+import dev.ordinal.common.TaskIdentity;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.catalog.Catalog;
@@ -219,6 +220,8 @@ record EventQueues(ApiContext site) {
   }
 
   private static String prefix(Rights rights) {
-    return Hashing.sha256().hashString(rights.identity(), StandardCharsets.UTF_8) + ".";
+    return Hashing.sha256()
+            .hashString(TaskIdentity.grantee(rights.identity()), StandardCharsets.UTF_8)
+        + ".";
   }
 }

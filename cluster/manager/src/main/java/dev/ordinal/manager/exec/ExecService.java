@@ -4,12 +4,17 @@ import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.common.Printable;
+import dev.ordinal.common.TaskIdentity;
+import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.access.Ownership;
 import dev.ordinal.manager.agents.AgentChannels;
 import dev.ordinal.manager.agents.Caller;
 import dev.ordinal.manager.agents.CallerService;
 import dev.ordinal.manager.catalog.Attribution;
 import dev.ordinal.manager.catalog.ChangeRecord;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Sandboxes;
+import dev.ordinal.manager.catalog.TaskRoles;
 import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.channel.ChannelRequest;
 import dev.ordinal.manager.channel.MessageChannel;
@@ -24,6 +29,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +59,8 @@ public final class ExecService implements CallerService {
     Runnable requireRight;
     try {
       admit(caller, TaskSelection.clusterOf(asked.cluster(), asked.task()));
-      if (caller.accessKey().isPresent()) {
+      // A task has no secret beside its token.
+      if (caller.accessKey().filter(key -> TaskIdentity.subjectOf(key).isEmpty()).isPresent()) {
         KeyProof.demand(channel, keys.secret(caller.accessKey().get()), asked);
       }
       TaskSelection named = TaskSelection.of(store.current(), asked.cluster(), asked.task());
@@ -96,18 +103,29 @@ public final class ExecService implements CallerService {
 
   private Runnable rightTo(Caller caller, Task task) {
     List<Tag> tags = store.latest().tags(ResourceName.of(task));
-    return () ->
-        caller
-            .in(task.clusterName())
-            .requireShell(
-                task,
-                tags,
-                () ->
-                    store
-                        .latest()
-                        .definition(task.taskDefinitionArn())
-                        .orElseThrow(() ->
-                            EcsException.client("Task %s has no definition any more.", task.id())));
+    Optional<String> role = TaskRoles.of(store.latest(), task);
+    return () -> {
+      Ownership owner = caller.in(task.clusterName());
+      owner.requireShell(
+          task,
+          tags,
+          () ->
+              store
+                  .latest()
+                  .definition(task.taskDefinitionArn())
+                  .orElseThrow(
+                      () -> EcsException.client("Task %s has no definition any more.", task.id())));
+      role.ifPresent(name -> owner.rights().require(ClusterRight.USE_ROLE, name));
+      if (!owner.rights().has(ClusterRight.EXEC, task.clusterName())
+          && Sandboxes.isOutside(store.latest(), task)) {
+        throw new EcsException(
+            EcsException.Kind.ACCESS_DENIED,
+            "%s may not enter task %s, which is older than the sandbox of its share."
+                + " Start a new one.",
+            owner.rights().identity(),
+            task.id());
+      }
+    };
   }
 
   /** The command may hold a secret, so it stays out. A full store must not keep an operator out. */

@@ -23,14 +23,21 @@ record AwsHandler(AwsServices services, Authorizer authorizer) {
   }
 
   FullHttpResponse answer(SignedRequest request) {
-    AwsCall call =
-        AwsCall.of(
-            Signatures.service(request),
-            request.method() + " " + request.uri(),
-            request::header,
-            request.body(),
-            request.endpoint());
-    AwsReply reply = services.answer(call, () -> authorizer.admit(request).rights());
+    return response(
+        services.answer(
+            call(Signatures.service(request), request), () -> authorizer.admit(request).rights()));
+  }
+
+  static AwsCall call(String service, SignedRequest request) {
+    return AwsCall.of(
+        service,
+        request.method() + " " + request.uri(),
+        request::header,
+        request.body(),
+        request.endpoint());
+  }
+
+  static FullHttpResponse response(AwsReply reply) {
     FullHttpResponse response =
         HttpListener.answer(
             HttpResponseStatus.valueOf(reply.status()), reply.contentType(), reply.body());

@@ -39,6 +39,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   record Routes(
       ApiHandler api,
       AwsHandler aws,
+      RoleHandler roles,
       AgentHandler agents,
       EventHandler events,
       ChannelGate channels,
@@ -60,6 +61,8 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
         && routes.api().isMeant(request)
         && routes.api().isOpen()) {
       send(context, text(HttpResponseStatus.FORBIDDEN, NO_WEB_PAGES), false);
+    } else if (routes.roles().isMeant(request)) {
+      workers.execute(() -> send(context, routes.roles().answer(request), keepAlive));
     } else if (routes.api().isMeant(request) && !routes.aws().isMeant(request)) {
       workers.execute(() -> {
         ApiHandler.Answer answer = routes.api().answer(request);

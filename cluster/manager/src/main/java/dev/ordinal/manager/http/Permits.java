@@ -3,6 +3,7 @@ package dev.ordinal.manager.http;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.admin.AccessControl;
 import dev.ordinal.client.admin.AccessRule;
+import dev.ordinal.common.TaskIdentity;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.GrantedRights;
 import dev.ordinal.manager.model.EcsException;
@@ -29,7 +30,9 @@ final class Permits {
   /** The rules, and the rights that were derived from them so far. */
   private record Known(List<AccessRule> rules, ConcurrentMap<String, Rights> byKey) {
     Rights of(String accessKey) {
-      return byKey.computeIfAbsent(accessKey, key -> GrantedRights.of(rules, key));
+      return byKey
+          .computeIfAbsent(TaskIdentity.grantee(accessKey), key -> GrantedRights.of(rules, key))
+          .as(accessKey);
     }
   }
 

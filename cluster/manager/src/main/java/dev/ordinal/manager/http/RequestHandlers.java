@@ -8,11 +8,13 @@ import dev.ordinal.manager.agents.AgentSession;
 import dev.ordinal.manager.api.AgentReports;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.aws.AwsServices;
+import dev.ordinal.manager.aws.StsCalls;
 import dev.ordinal.manager.callers.RequestLog;
 import dev.ordinal.manager.channel.LiveUse;
 import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.keys.AccessKeys;
 import dev.ordinal.manager.metrics.ManagerMetrics;
+import dev.ordinal.manager.roles.RoleTokens;
 import dev.ordinal.manager.stream.LineStream;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -40,7 +42,11 @@ public final class RequestHandlers {
     this.site = site;
     this.services = services;
     this.schedulers = schedulers;
-    this.authorizer = new Authorizer(keys, new Permits(site.store().client().admin().access()));
+    this.authorizer =
+        new Authorizer(
+            keys,
+            new Permits(site.store().client().admin().access()),
+            services.agents().sessions().tokens());
     this.log = log;
     this.api = new ApiHandler(site, services.agents(), schedulers, authorizer, log);
     this.agents =
@@ -57,6 +63,7 @@ public final class RequestHandlers {
     LineStream lines = new LineStream(site.store(), "application/x-ndjson");
     EventHandler events = new EventHandler(site, lines, authorizer);
     ChannelGate channels = new ChannelGate(services.agents(), services.channels(), authorizer);
+    RoleTokens tokens = authorizer.tokens();
     MetricsHandler metrics =
         new MetricsHandler(
             new ManagerMetrics(
@@ -66,10 +73,26 @@ public final class RequestHandlers {
                 page -> {
                   channels.writeMetrics(page);
                   log.writeMetrics(page);
+                  page.gauge(
+                      "manager_role_keys",
+                      tokens.keys().count(),
+                      "The published keys that verify the tokens of tasks.");
+                  page.counter(
+                      "manager_role_tokens",
+                      tokens.signedCount(),
+                      "Tokens and sessions of tasks that this manager has signed.");
                 }),
             authorizer);
     AwsHandler aws = new AwsHandler(new AwsServices(site, log), authorizer);
-    HttpHandler.Routes routes = new HttpHandler.Routes(api, aws, agents, events, channels, metrics);
+    HttpHandler.Routes routes =
+        new HttpHandler.Routes(
+            api,
+            aws,
+            new RoleHandler(new StsCalls(site, tokens)),
+            agents,
+            events,
+            channels,
+            metrics);
     return HttpListener.start(address, workers -> () -> new HttpHandler(routes, workers));
   }
 

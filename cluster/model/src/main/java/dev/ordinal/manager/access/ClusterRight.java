@@ -17,6 +17,8 @@ public enum ClusterRight {
   WRITE_FAMILY("family", true, "change the task definitions of family"),
   /** It needs {@code write}, so that a reader of {@code ecs/} does not have it. */
   USE_SECRET("secret", true, "give tasks the secret"),
+  /** It is also needed for a shell in such a task, where its token can be read. */
+  USE_ROLE("role", true, "use the task role"),
   /** Every caller may use the default share. */
   USE_SHARE("share", true, "start tasks in share"),
   /** It includes all lower ones. Every caller may use the default of a task's kind, or less. */
@@ -84,6 +86,8 @@ public enum ClusterRight {
     if (this == USE_NAMESPACE) {
       name = name.toLowerCase(Locale.ROOT);
       form = "[\\w.-]*[\\w*-]";
+    } else if (this == USE_ROLE) {
+      form = "[\\w+=,.@-]*[\\w+=,.@*-]";
     }
     if (!name.matches(form)) {
       throw new IllegalArgumentException(

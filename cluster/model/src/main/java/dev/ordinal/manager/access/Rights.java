@@ -1,5 +1,6 @@
 package dev.ordinal.manager.access;
 
+import dev.ordinal.common.TaskIdentity;
 import dev.ordinal.manager.model.EcsException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -31,6 +32,11 @@ public record Rights(
 
   public static Rights all(String identity) {
     return new Rights(identity, List.of(""), List.of(""));
+  }
+
+  /** Returns the same rights for another identity. */
+  public Rights as(String other) {
+    return other.equals(identity) ? this : new Rights(other, readable, writable, teams);
   }
 
   /** Whether it has {@code right} on the cluster, family or secret {@code name}. */
@@ -155,6 +161,6 @@ public record Rights(
         identity,
         action,
         option,
-        identity);
+        TaskIdentity.grantee(identity));
   }
 }

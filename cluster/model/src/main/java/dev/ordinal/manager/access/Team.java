@@ -73,6 +73,7 @@ public record Team(String cluster, String share, List<String> longerNames) {
       case WRITE_CLUSTER,
           EXEC,
           AGENT,
+          USE_ROLE,
           USE_SHARE,
           USE_PRECEDENCE,
           SCHEDULE,

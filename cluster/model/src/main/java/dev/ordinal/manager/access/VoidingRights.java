@@ -146,7 +146,7 @@ public final class VoidingRights {
     return switch (right) {
       case READ_CLUSTER, WRITE_CLUSTER, EXEC, AGENT, USE_HOST -> grant.gives(right, team.cluster());
       // A right on some names is how teams share. One on all names includes every other team's.
-      case READ_FAMILY, WRITE_FAMILY, USE_SECRET, USE_FILE_SYSTEM, USE_NAMESPACE ->
+      case READ_FAMILY, WRITE_FAMILY, USE_SECRET, USE_ROLE, USE_FILE_SYSTEM, USE_NAMESPACE ->
           grant.gives(right, "");
       case USE_PRECEDENCE ->
           IntStream.rangeClosed(Precedence.SERVICE + 1, Precedence.MAX)

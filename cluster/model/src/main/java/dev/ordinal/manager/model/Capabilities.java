@@ -55,6 +55,12 @@ public final class Capabilities {
   /** The agent answers each team with its own names. */
   public static final String TEAM_NAMES = NEW + "ordinal.team-names";
 
+  /** The agent gives a task the tokens of its {@link TaskRole}. */
+  @Internal public static final String TASK_ROLE = NEW + "ordinal.task-role";
+
+  /** The agent and its engine can enforce a {@link Sandbox}. */
+  @Internal public static final String SANDBOX = NEW + "ordinal.sandbox";
+
   /** The attribute with the name of the machine that runs the tasks. */
   public static final String HOSTNAME = "ecs.ordinal.hostname";
 
@@ -110,6 +116,11 @@ public final class Capabilities {
     return OLD + "logging-driver." + driver;
   }
 
+  /** The attribute of an instance whose engine has the runtime of this name. */
+  public static String runtime(String name) {
+    return NEW + "ordinal.runtime." + name;
+  }
+
   public static String volumeDriver(String driver) {
     return NEW + "docker-plugin." + driver;
   }
@@ -121,7 +132,8 @@ public final class Capabilities {
 
   /** Those of Ordinal's agent when it runs containers. */
   public static List<Attribute> ofDocker() {
-    return attributes(Stream.concat(common(), Stream.of(PRIVILEGED, TASK_LIMITS, NETWORK_LABELS)));
+    return attributes(
+        Stream.concat(common(), Stream.of(PRIVILEGED, TASK_LIMITS, NETWORK_LABELS, SANDBOX)));
   }
 
   private static Stream<String> common() {
@@ -136,6 +148,7 @@ public final class Capabilities {
             TASK_NETWORK,
             REGISTRY_CREDENTIALS,
             FENCING,
+            TASK_ROLE,
             volumeDriver("local")),
         LOG_DRIVERS.stream().map(Capabilities::logDriver));
   }

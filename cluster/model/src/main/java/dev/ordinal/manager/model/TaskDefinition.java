@@ -196,57 +196,78 @@ public record TaskDefinition(
   }
 
   private TaskDefinition with(Life life) {
-    return with(life, containerDefinitions, cpu, memory, requiresAttributes);
+    return with(life, containerDefinitions, new Size(cpu, memory), requiresAttributes, taskRoleArn);
   }
+
+  private Life life() {
+    return new Life(status, deregisteredAt, deleteRequestedAt);
+  }
+
+  private record Size(@Nullable String cpu, @Nullable String memory) {}
 
   /** The same with a size for the whole task, and further required attributes. */
   TaskDefinition limitedTo(long newCpu, long newMemory, List<String> attributes) {
     return with(
-        new Life(status, deregisteredAt, deleteRequestedAt),
+        life(),
         containerDefinitions,
-        Long.toString(newCpu),
-        Long.toString(newMemory),
-        Stream.concat(
-                requiresAttributes.stream(),
-                attributes.stream().map(name -> Attribute.of(name, null)))
-            .distinct()
-            .toList());
+        new Size(Long.toString(newCpu), Long.toString(newMemory)),
+        requiredAnd(attributes),
+        taskRoleArn);
+  }
+
+  /** The same with further required attributes. */
+  TaskDefinition requiring(List<String> attributes) {
+    return with(
+        life(), containerDefinitions, new Size(cpu, memory), requiredAnd(attributes), taskRoleArn);
+  }
+
+  private List<Attribute> requiredAnd(List<String> attributes) {
+    return Stream.concat(
+            requiresAttributes.stream(), attributes.stream().map(name -> Attribute.of(name, null)))
+        .distinct()
+        .toList();
+  }
+
+  TaskDefinition withRole(@Nullable String role) {
+    return with(life(), containerDefinitions, new Size(cpu, memory), requiresAttributes, role);
   }
 
   /** The same with the resources that {@code overrides} give its containers. */
   public TaskDefinition with(Task.Overrides overrides) {
     return with(
-        new Life(status, deregisteredAt, deleteRequestedAt),
+        life(),
         containerDefinitions.stream()
             .map(container ->
                 overrides.containerOverrides().stream()
                     .filter(each -> container.name().equals(each.name()))
                     .reduce(container, ContainerDefinition::with, (_, last) -> last))
             .toList(),
-        overrides.cpu() == null ? cpu : overrides.cpu(),
-        overrides.memory() == null ? memory : overrides.memory(),
-        requiresAttributes);
+        new Size(
+            overrides.cpu() == null ? cpu : overrides.cpu(),
+            overrides.memory() == null ? memory : overrides.memory()),
+        requiresAttributes,
+        taskRoleArn);
   }
 
   private TaskDefinition with(
       Life life,
       List<ContainerDefinition> containers,
-      @Nullable String cpu,
-      @Nullable String memory,
-      List<Attribute> required) {
+      Size size,
+      List<Attribute> required,
+      @Nullable String role) {
     return new TaskDefinition(
         taskDefinitionArn,
         family,
         revision,
         life.status(),
-        taskRoleArn,
+        role,
         networkMode,
         containers,
         volumes,
         placementConstraints,
         required,
-        cpu,
-        memory,
+        size.cpu(),
+        size.memory(),
         executionRoleArn,
         requiresCompatibilities,
         pidMode,

@@ -8,6 +8,7 @@ import dev.ordinal.manager.model.LinuxParameters;
 import dev.ordinal.manager.model.ServerChecks;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.model.TaskRole;
 import dev.ordinal.manager.network.Provided;
 import java.util.Collection;
 import java.util.List;
@@ -65,6 +66,9 @@ public final class NoEffect {
       add("cpu", definition.cpu());
       add("memory", definition.memory());
     }
+    add(
+        "taskRoleArn",
+        TaskRole.isNamed(definition.taskRoleArn()) && TaskRole.of(definition).isEmpty());
     add("runtimePlatform", RequiredAttributes.ofPlatform(definition).anyMatch(this::isUnmet));
     definition.volumes().forEach(this::look);
   }

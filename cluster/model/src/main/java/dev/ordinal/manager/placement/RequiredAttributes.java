@@ -5,6 +5,7 @@ import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskDefinition.Volume;
+import dev.ordinal.manager.model.TaskRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +26,7 @@ public final class RequiredAttributes {
   public static List<Attribute> of(TaskDefinition definition) {
     RequiredAttributes required = new RequiredAttributes();
     required.addIf(definition.isAwsvpc(), Capabilities.TASK_NETWORK);
+    required.addIf(TaskRole.isNamed(definition.taskRoleArn()), Capabilities.TASK_ROLE);
     definition.containerDefinitions().forEach(required::add);
     definition.volumes().forEach(required::add);
     return required.names.stream().map(name -> Attribute.of(name, null)).toList();

@@ -4,6 +4,7 @@ import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ContainerDefinition.RestartPolicy;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.Kept;
+import dev.ordinal.manager.model.Sandbox;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.network.Provisions;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param seqNum ascending; a new task waits for those that an earlier payload stops
  * @param generatedAt milliseconds since 1970
+ * @param ordinalTokens null: it has none. A payload without tasks renews them
  */
 public record PayloadMessage(
     String clusterArn,
@@ -25,8 +27,23 @@ public record PayloadMessage(
     String messageId,
     long seqNum,
     long generatedAt,
-    List<OfTask> tasks) {
+    List<OfTask> tasks,
+    @Nullable OfTokens ordinalTokens) {
   public static final String TYPE = "PayloadMessage";
+
+  /**
+   * The tokens of tasks that have a role, and where these can be used.
+   *
+   * @param byTask by the task's ARN
+   * @param store the addresses of the replicas
+   * @param authorities those of the store and the managers, as PEM; empty: none is named
+   */
+  public record OfTokens(SortedMap<String, String> byTask, List<String> store, String authorities) {
+    @Override
+    public String toString() {
+      return "tokens of " + byTask.keySet();
+    }
+  }
 
   /**
    * One task. Its two statuses and the results of its checks change.
@@ -67,6 +84,15 @@ public record PayloadMessage(
       return Optional.ofNullable(ordinalLaunch).map(OfLaunch::checks).orElse(List.of());
     }
 
+    /** The name of its role. */
+    public Optional<String> role() {
+      return Optional.ofNullable(ordinalLaunch).map(OfLaunch::role);
+    }
+
+    public Optional<Sandbox> sandbox() {
+      return Optional.ofNullable(ordinalLaunch).map(OfLaunch::sandbox);
+    }
+
     /** The IDs of the GPUs that the container of this name may use. */
     public List<String> gpuIds(String container) {
       return associations.stream()
@@ -88,6 +114,8 @@ public record PayloadMessage(
    * @param daemon true: a shutdown stops it after the other tasks; null otherwise
    * @param checks null: no container is checked from outside
    * @param needsFreshImages true: a cached image does not make up for a failed pull; null otherwise
+   * @param role the name of the role whose tokens it gets; null: it has none
+   * @param sandbox the one whose settings its containers have; null: none
    */
   public record OfLaunch(
       String cluster,
@@ -99,7 +127,9 @@ public record PayloadMessage(
       @Nullable Provisions provisions,
       @Nullable Boolean daemon,
       @Nullable List<OfChecks> checks,
-      @Nullable Boolean needsFreshImages) {}
+      @Nullable Boolean needsFreshImages,
+      @Nullable String role,
+      @Nullable Sandbox sandbox) {}
 
   /**
    * The checks from outside of one container, with what an earlier agent has reported of them.

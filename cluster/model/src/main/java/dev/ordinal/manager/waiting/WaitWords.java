@@ -180,6 +180,12 @@ public final class WaitWords {
           + " a command for the host takes the image 'none')";
     } else if (name.equals(ImageNeed.RUNS_PROCESSES)) {
       return name + " (the image 'none' needs an agent with --processes)";
+    } else if (name.equals(Capabilities.SANDBOX)) {
+      return name + " (the task's share has a sandbox, which needs a current agent with --docker)";
+    } else if (name.startsWith(Capabilities.runtime(""))) {
+      return name + " (the sandbox of the task's share needs this runtime of Docker)";
+    } else if (name.equals(Capabilities.TASK_ROLE)) {
+      return name + " (the task has a role, which needs a current agent of Ordinal)";
     } else if (name.startsWith(Instance.FILE_SYSTEM) && !name.contains("=")) {
       return "%s (the file system %s has no source; give it one with 'ordinal cluster file-system')"
           .formatted(name, name.substring(Instance.FILE_SYSTEM.length()));

@@ -110,6 +110,7 @@ final class DefinitionTranslation {
       options.putIfAbsent("awslogs-stream-prefix", logs.stringNode(name));
     }
     ObjectNode task = properties.deepCopy().retain(OF_TASK).put("family", name);
+    properties.optional("jobRoleArn").ifPresent(role -> task.set("taskRoleArn", role));
     task.putArray("containerDefinitions").add(container);
     return task;
   }

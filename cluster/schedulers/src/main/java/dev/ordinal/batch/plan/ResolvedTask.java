@@ -15,7 +15,7 @@ import java.util.List;
 /**
  * What the tasks of many jobs have in common for placement.
  *
- * @param definition as it is registered
+ * @param definition as it is registered, and with what the sandbox of their share requires
  * @param rules without a group
  */
 public record ResolvedTask(TaskDefinition definition, Need need, Rules rules) {

@@ -19,6 +19,7 @@ import dev.ordinal.engine.preemption.plan.SuccessorPlanner;
 import dev.ordinal.engine.queue.plan.Backlog;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ReservationRows;
+import dev.ordinal.manager.catalog.Sandboxes;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
@@ -158,6 +159,9 @@ final class UnitIndex {
     owners.forEach(owner -> JobUnit.sliceOf(owner).ifPresent(add));
     for (Touched change : changes) {
       whole.addAll(change.on(Job.SHELF));
+      if (Sandboxes.areChangedBy(change)) {
+        whole.addAll(bySlice.rowKeySet());
+      }
       change.on(Slice.SHELF).forEach(row -> JobRows.sliceIn(row).ifPresent(add));
       change.tasks().forEach(task -> Optional.ofNullable(byTask.get(task.name())).ifPresent(add));
     }

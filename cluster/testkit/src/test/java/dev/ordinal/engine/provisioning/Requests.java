@@ -77,7 +77,7 @@ record Requests(SimulatedCluster cluster) {
   }
 
   void limit(boolean alwaysWaits, long waitSeconds, int waitingMax) {
-    ClusterLimits limits = new ClusterLimits(null, alwaysWaits, waitSeconds, waitingMax);
+    ClusterLimits limits = new ClusterLimits(null, alwaysWaits, waitSeconds, waitingMax, null);
     cluster.store().update(draft -> LimitRows.put(draft, cluster.name(), limits));
   }
 

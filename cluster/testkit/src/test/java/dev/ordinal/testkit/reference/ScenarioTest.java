@@ -26,7 +26,7 @@ class ScenarioTest {
               "batch (explain|schedules)",
               "cluster (audit|changes|dry-run|explain|schedulers|settings|shares|usage)",
               // They change the settings or labels of a resource.
-              "cluster (file-system|network|versions|volume)",
+              "cluster (file-system|network|sandbox|versions|volume)",
               "(Put|Delete)(AccountSetting.*|Attributes)",
               "(Create|Update|Delete|PutCluster)CapacityProviders?",
               "UpdateCluster(Settings)?|UpdateContainerAgent|"

@@ -9,10 +9,14 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Presence;
 import dev.ordinal.manager.directory.Directories;
+import dev.ordinal.manager.roles.RoleKeys;
+import dev.ordinal.manager.roles.RoleTokens;
 import dev.ordinal.manager.secrets.SecretReader;
 import dev.ordinal.manager.testing.TestManager;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -70,7 +74,12 @@ class AgentSessionIT {
                 new AgentSession.Name("default", "busy"),
                 "connection",
                 Optional.empty()),
-            () -> new SecretReader(client, Optional.empty()),
+            new AgentSession.Credentials(
+                () -> new SecretReader(client, Optional.empty()),
+                new RoleTokens(
+                    store,
+                    new RoleKeys(store, InstantSource.system(), new SecureRandom()),
+                    List.of())),
             link,
             Duration.ofMillis(100),
             Directories.on(store));

@@ -30,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Every field of a task definition has a rule for teams. */
 class TeamFieldsTest {
-  /** These fields stay inside the task. Sizes, secrets and names have tests of their own. */
+  /** These fields stay inside the task. Sizes, secrets, roles and names have tests of their own. */
   private static final String CONTAINED =
       """
       family cpu memory tags placementConstraints runtimePlatform name image essential entryPoint
@@ -40,7 +40,7 @@ class TeamFieldsTest {
       readonlyRootFilesystem dockerLabels interactive pseudoTerminal resourceRequirements
       versionConsistency containerPort protocol containerPortRange options secretOptions
       initProcessEnabled sharedMemorySize tmpfs swappiness drop scope autoprovision labels
-      rootDirectory authorizationConfig
+      rootDirectory authorizationConfig taskRoleArn
       """;
 
   /** Each line has a field, a value that is allowed, and one that needs a further right. */
