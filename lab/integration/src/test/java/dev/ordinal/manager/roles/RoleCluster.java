@@ -45,7 +45,8 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * A store that enforces access rules, two managers with the rights that the manual gives them, and
  * one agent. The key admin may do everything, and the key operator may only run commands in tasks.
- * The task role app may read the cluster, and write under app/.
+ * The key member is in the team exams. The task role app may read the cluster, and write under
+ * app/.
  */
 final class RoleCluster implements AutoCloseable {
   private static final Realm REALM = new Realm("us-east-1", "000000000000");
@@ -71,6 +72,8 @@ final class RoleCluster implements AutoCloseable {
     grant("operator", AccessRule.Right.WRITE, ClusterRight.EXEC.prefix("default"));
     grant("task-role#app", AccessRule.Right.WRITE, "app/");
     grant("task-role#app", AccessRule.Right.READ, ClusterRight.READ_CLUSTER.prefix("default"));
+    grant("member", AccessRule.Right.WRITE, ClusterRight.TEAM.prefix("default/exams"));
+    grant("member", AccessRule.Right.WRITE, ClusterRight.USE_HOST.prefix("default"));
     ofManagers = as("manager");
     store = new ClusterStore(ofManagers);
     for (int i = 0; i < 2; i++) {
@@ -81,7 +84,15 @@ final class RoleCluster implements AutoCloseable {
                   replicas.addresses(),
                   new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                   REALM,
-                  Map.of("admin", "secret", "agent", "secret", "operator", "secret"),
+                  Map.of(
+                      "admin",
+                      "secret",
+                      "agent",
+                      "secret",
+                      "operator",
+                      "secret",
+                      "member",
+                      "secret"),
                   100,
                   Duration.ofDays(1))));
     }
@@ -164,7 +175,7 @@ final class RoleCluster implements AutoCloseable {
         .call(operation, JsonMapper.shared().readTree(json.replace('\'', '"')));
   }
 
-  /** Registers a definition, and returns the ID of a running task that allows commands. */
+  /** Registers a definition, and returns the ID of a running task of exams that allows commands. */
   String run(String definition) throws InterruptedException {
     String arn =
         call("RegisterTaskDefinition", definition)
@@ -173,7 +184,13 @@ final class RoleCluster implements AutoCloseable {
     String id =
         Realm.name(
             Realm.Kind.TASK,
-            call("RunTask", "{'taskDefinition':'%s','enableExecuteCommand':true}".formatted(arn))
+            call(
+                    "RunTask",
+                    """
+                    {'taskDefinition':'%s','enableExecuteCommand':true,
+                     'tags':[{'key':'ordinal:share','value':'exams'}]}
+                    """
+                        .formatted(arn))
                 .at("/tasks/0/taskArn")
                 .asString());
     OneInstance.until(() -> task(id).progress().lastStatus() != TaskStatus.PENDING);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
+import dev.ordinal.agent.link.ManagerSocket;
 import dev.ordinal.agent.runtime.ProcessRuntime;
 import dev.ordinal.agent.testing.OneInstance;
 import dev.ordinal.client.Key;
@@ -14,10 +15,19 @@ import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.client.admin.AccessRule;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Sandboxes;
 import dev.ordinal.manager.client.AwsEnvironment;
+import dev.ordinal.manager.client.ManagerClient;
+import dev.ordinal.manager.model.Capabilities;
+import dev.ordinal.manager.model.ClusterLimits;
+import dev.ordinal.manager.model.Realm;
+import dev.ordinal.manager.model.Sandbox;
 import dev.ordinal.manager.program.Signer;
+import dev.ordinal.manager.protocol.AgentStatus;
+import dev.ordinal.manager.protocol.PayloadMessage;
 import dev.ordinal.manager.testing.AwsClient;
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,6 +39,8 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -183,6 +195,68 @@ class TaskRolesIT {
     assertThat(listWithSession(session, secret)).contains("has stopped");
     assertThatThrownBy(() -> callAs(copy(token), "ListTasks")).hasMessageContaining("has stopped");
     assertThat(file).doesNotExist();
+  }
+
+  @Test
+  void aMemberEntersNoTaskWithARoleAndNoneOutsideItsSandbox() throws Exception {
+    Signer member = RoleCluster.key("member");
+    String plain = run("'cpu':'64'", "");
+    assertThat(cluster.exec(member, plain, "", "true").code()).isZero();
+    assertThatThrownBy(() -> cluster.exec(member, task, "", "true"))
+        .hasMessageContaining("--use-role app");
+
+    cluster.store().update(draft -> Sandboxes.put(draft, "default", "exams", Sandbox.USUAL));
+
+    assertThatThrownBy(() -> cluster.exec(member, plain, "", "true"))
+        .hasMessageContaining("older than the sandbox");
+  }
+
+  @Test
+  void anAgentGetsTheTokensOfItsOwnTasksAlone() throws Exception {
+    String other =
+        cluster
+            .call(
+                "RegisterContainerInstance",
+                """
+                {'attributes':[{'name':'%s'}],'totalResources':[
+                  {'name':'CPU','type':'INTEGER','integerValue':1024},
+                  {'name':'MEMORY','type':'INTEGER','integerValue':1024}]}
+                """
+                    .formatted(Capabilities.TASK_ROLE))
+            .at("/containerInstance/containerInstanceArn")
+            .asString();
+    cluster.setLifetime(ClusterLimits.TOKEN_MIN);
+    ManagerClient manager = cluster.client(RoleCluster.key("admin"));
+    String endpoint =
+        manager
+            .call("DiscoverPollEndpoint", Map.of("containerInstance", other))
+            .path("endpoint")
+            .asString();
+    URI uri = ManagerSocket.uri(endpoint, "default", other, "first");
+    List<PayloadMessage> payloads = new CopyOnWriteArrayList<>();
+    var handlers = new ManagerSocket.Handlers(payloads::add, _ -> {}, _ -> {}, _ -> {}, _ -> {});
+
+    try (ManagerSocket socket = new ManagerSocket(manager, uri, handlers, Map.of())) {
+      socket.send(AgentStatus.PLAIN);
+      OneInstance.until(() ->
+          cluster
+              .store()
+              .current()
+              .isConnected("default", Realm.name(Realm.Kind.CONTAINER_INSTANCE, other)));
+      String own =
+          cluster
+              .call(
+                  "StartTask",
+                  "{'taskDefinition':'app','containerInstances':['%s']}".formatted(other))
+              .at("/tasks/0/taskArn")
+              .asString();
+      OneInstance.until(() -> payloads.stream().anyMatch(each -> each.tasks().isEmpty()));
+
+      assertThat(payloads)
+          .allSatisfy(each ->
+              assertThat(Objects.requireNonNull(each.ordinalTokens()).byTask())
+                  .containsOnlyKeys(own));
+    }
   }
 
   @Test
