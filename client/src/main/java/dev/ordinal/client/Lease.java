@@ -38,6 +38,9 @@ public interface Lease extends AutoCloseable {
   /**
    * Revokes the lease, which deletes its keys and releases its claims. Waits at most the read
    * timeout, or until an interrupt. If no replica is reachable, the lease expires by itself.
+   *
+   * <p>If the lease is lost, this does not wait, so a stalled store cannot keep a program from
+   * stopping its work.
    */
   @Override
   void close();

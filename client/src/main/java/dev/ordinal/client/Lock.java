@@ -43,7 +43,8 @@ public interface Lock extends AutoCloseable {
 
   /**
    * Releases the key if this acquisition still owns it; the lease stays. Waits at most the commit
-   * timeout. After that, the client keeps retrying while the lease is held.
+   * timeout, and not at all if the lease is lost. After that, the client keeps retrying while the
+   * lease is held.
    */
   @Override
   void close();

@@ -95,7 +95,10 @@ final class HeldLock implements Lock {
   @Override
   public void close() {
     if (closed.compareAndSet(false, true)) {
-      loop.linger(release());
+      CompletableFuture<Void> released = release();
+      if (lease().isHeld()) {
+        loop.linger(released);
+      }
     }
   }
 

@@ -189,9 +189,13 @@ public final class LeaseKeeper {
     return Duration.ofNanos(Math.max(left, look.toNanos()));
   }
 
-  /** Revokes the lease, and waits for the answer or the timeout. */
+  /** Revokes the lease. If it was held, this waits for the answer or the timeout. */
   void close(HeldLease lease) {
-    loop.linger(revoke(lease));
+    boolean wasHeld = lease.isHeld();
+    CompletableFuture<HeldLease> revoked = revoke(lease);
+    if (wasHeld) {
+      loop.linger(revoked);
+    }
   }
 
   /** The future never fails: a lease that cannot be revoked expires. */
