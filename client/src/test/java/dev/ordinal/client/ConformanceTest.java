@@ -120,11 +120,11 @@ class ConformanceTest {
     return TextFormat.parse(text, dev.ordinal.proto.store.v1.Transaction.class);
   }
 
-  private static List<String> texts(JsonNode sample, String field) {
+  static List<String> texts(JsonNode sample, String field) {
     return sample.path(field).valueStream().map(JsonNode::asString).toList();
   }
 
-  private static Stream<Named<JsonNode>> cases(String file) {
+  static Stream<Named<JsonNode>> cases(String file) {
     return new JsonMapper()
         .readTree(Path.of("conformance", file))
         .valueStream()
