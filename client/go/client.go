@@ -10,16 +10,19 @@ import (
 
 // A Client is a connection to a store. It is safe for concurrent use, so a program needs only one.
 type Client struct {
-	life     *lifetime
-	replicas *replicas
-	sessions *sessions
-	hot      hotKeys
-	inFlight chan struct{} // It has an element for each asynchronous commit.
-	placers  sync.Map      // Its keys are the open placers.
-	closing  sync.Once
+	life        *lifetime
+	replicas    *replicas
+	sessions    *sessions
+	leases      *keeper
+	leaderships *leadershipWatch
+	hot         hotKeys
+	inFlight    chan struct{} // It has an element for each asynchronous commit.
+	placers     sync.Map      // Its keys are the open placers.
+	closing     sync.Once
 }
 
-// New returns a client. It connects at its first call, so New fails only for wrong options or unreadable files.
+// New returns a client. It connects later, so New fails only for wrong options or unreadable files. Until you close it,
+// the client follows the store's members, even while it is idle.
 //
 // The options override the variables ORDINAL_ADDRESSES, ORDINAL_TLS_CERT, ORDINAL_TLS_KEY, ORDINAL_TLS_CA and
 // ORDINAL_TOKEN_FILE. Without either, the client uses the store of "ordinal up".
@@ -30,16 +33,22 @@ func New(options ...Option) (*Client, error) {
 	}
 	life := newLifetime()
 	replicas := newReplicas(config, life)
-	return &Client{
-		life:     life,
-		replicas: replicas,
-		sessions: newSessions(replicas, config.name),
-		inFlight: make(chan struct{}, outcomesMax),
-	}, nil
+	client := &Client{
+		life:        life,
+		replicas:    replicas,
+		sessions:    newSessions(replicas, config.name),
+		leases:      newKeeper(replicas),
+		leaderships: &leadershipWatch{replicas: replicas},
+		inFlight:    make(chan struct{}, outcomesMax),
+	}
+	for _, work := range []func(){replicas.followMembers, client.leases.renewAll, client.leases.revokeAbandoned} {
+		_ = life.spawn(work) // It fails only after Close.
+	}
+	return client, nil
 }
 
 // Close ends the client's calls, subscriptions, mirrors, watches and placers, and waits for their goroutines.
-// Those of gRPC end a moment later. Leases that were not revoked expire. The error is always nil.
+// Those of gRPC end a moment later. Leases that were not revoked expire, with their leaderships. The error is always nil.
 func (c *Client) Close() error {
 	c.closing.Do(func() {
 		c.closePlacers()

@@ -128,14 +128,15 @@ func TestWrongArgumentsAreRefusedBeforeAnythingIsSent(t *testing.T) {
 }
 
 func TestCloseEndsEverythingAndLeavesNoGoroutine(t *testing.T) {
-	ctx, other := connect(t)
-	createPools(t, other, 1, "node/1")
 	before := runtime.NumGoroutine()
-	client := must(ordinal.New(ordinal.WithTimeout(patience), ordinal.WithOutcomeGrace(patience)))
+	ctx, client := connect(t)
+	createPools(t, client, 1, "node/1")
 	mirror, watch, placer := must(client.Mirror(ctx, "")), must(client.WatchPools(ctx, "")), must(client.Placer(ctx, "node/"))
 	lease, subscription := must(client.GrantLease(ctx, patience)), must(client.Subscribe(ctx, "nothing/"))
 	must(placer.Place(ctx, taskWhere("node/1", "task/1", 1)))
+	leadership := must(client.Campaign(ctx, "leader", nil, lease))
 	ended := make(chan error)
+	go func() { ended <- errorOf(client.Campaign(ctx, "leader", nil, lease)) }()
 	go func() { ended <- errorOf(placer.Place(ctx, task("task/2", 1), ordinal.WaitUpTo(patience))) }()
 	go func() {
 		for _, err := range subscription.Records(ctx) {
@@ -145,10 +146,11 @@ func TestCloseEndsEverythingAndLeavesNoGoroutine(t *testing.T) {
 	eventually(func() bool { return placer.Pending() == 1 })
 
 	client.Close()
-	for _, err := range []error{<-ended, <-ended, errorOf(mirror.View()), watch.WaitFor(ctx, 1), errorOf(client.Get(ctx, "k"))} {
+	for _, err := range []error{<-ended, <-ended, <-ended, errorOf(mirror.View()), watch.WaitFor(ctx, 1), errorOf(client.Get(ctx, "k"))} {
 		is(t, err, ordinal.ErrClosed)
 	}
 	<-lease.Lost()
+	<-leadership.Lost()
 	eventually(func() bool { return runtime.NumGoroutine() <= before })
 	stacks := make([]byte, 1<<20)
 	equal(t, strings.Contains(string(stacks[:runtime.Stack(stacks, true)]), "(*lifetime).spawn"), false)

@@ -21,6 +21,11 @@
 // A [Subscription] delivers the committed records in order. A [Mirror] keeps some prefixes in memory.
 // Both move to another replica if theirs fails or falls silent.
 //
+// # Leases and elections
+//
+// A [Lease] ties rows to the life of the program. [Client.Campaign] elects one of several programs, whose [Leadership]
+// guards its transactions.
+//
 // # Errors
 //
 // A call retries until it succeeds, its context ends, or the client's timeout is over. A retried transaction takes

@@ -25,6 +25,8 @@ var (
 	ErrStoreFull = errors.New("ordinal: the store is full")
 	// ErrInvalid means that an argument is wrong, or exceeds a limit.
 	ErrInvalid = errors.New("ordinal: invalid argument")
+	// ErrLeaseLost means that a campaign's lease was lost or revoked before it had won.
+	ErrLeaseLost = errors.New("ordinal: the lease is lost")
 	// ErrClosed means that the client, mirror, watch or placer is closed.
 	ErrClosed = errors.New("ordinal: already closed")
 )

@@ -115,6 +115,36 @@ func ExampleClient_GrantLease() {
 	// Output: false <nil>
 }
 
+func ExampleClient_Campaign() {
+	ctx, client := open()
+	defer client.Close()
+
+	lease, err := client.GrantLease(ctx, time.Minute)
+	if err != nil {
+		log.Fatal(err)
+	}
+	defer lease.Revoke(ctx)
+	leadership, err := client.Campaign(ctx, "election/billing", []byte("host-7:9000"), lease)
+	if err != nil {
+		log.Fatal(err)
+	}
+
+	var tx ordinal.Txn
+	tx.RequireLeadership(leadership)
+	tx.Put("billing/run", nil)
+	_, err = client.Commit(ctx, &tx)
+	fmt.Println(err)
+
+	if err := leadership.Resign(ctx); err != nil {
+		log.Fatal(err)
+	}
+	_, err = client.Commit(ctx, &tx)
+	fmt.Println(errors.Is(err, ordinal.ErrRefused))
+	// Output:
+	// <nil>
+	// true
+}
+
 func ExampleClient_Subscribe() {
 	ctx, client := open()
 	defer client.Close()

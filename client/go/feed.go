@@ -40,7 +40,7 @@ type feed struct {
 }
 
 func newFeed(replicas *replicas, scope scope) *feed {
-	return &feed{replicas: replicas, scope: scope, at: scope.after, silenceLimit: silenceMin, pauses: resumePauses}
+	return &feed{replicas: replicas, scope: scope, at: scope.after, silenceLimit: replicas.firstSilence, pauses: resumePauses}
 }
 
 // run delivers events until deliver returns false, the scope is complete, or a retry does not help.
@@ -69,7 +69,7 @@ func (f *feed) run(ctx context.Context, deliver func(event) bool) error {
 
 // follow reads one stream, and returns why it has ended.
 func (f *feed) follow(ctx context.Context, address string, deliver func(event) bool) error {
-	f.replicas.learnMembers(ctx, address)
+	f.replicas.meetMembers(ctx, address)
 	at := f.position()
 	request := f.scope.request(at, f.replicas.allowStale)
 	stream, err := openStream(ctx, f.replicas, address, f.silenceLimit, func(ctx context.Context, conn *connection) (receiver[pb.SubscribeReply], error) {

@@ -2,8 +2,6 @@ package ordinal
 
 import (
 	"context"
-	"errors"
-	"sync"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -11,25 +9,22 @@ import (
 	pb "example.com/ordinal/internal/storepb"
 )
 
-const (
-	renewalsPerTTL = 4
-	grantsMax      = 3
-)
+const grantsMax = 3
 
 // A LeaseID identifies a lease in the store.
 type LeaseID uint64
 
 // A Lease ties rows and claims to the life of this program. The client renews it until it is revoked, or the client is
-// closed. It is safe for concurrent use.
+// closed. It renews all its leases together, so it can hold many thousands. A Lease is safe for concurrent use.
 type Lease struct {
-	client *Client
+	keeper *keeper
 	id     LeaseID
-	ttl    time.Duration
 	held   context.Context
 	lose   context.CancelFunc
 
-	mu        sync.Mutex
-	heldUntil time.Time
+	// The keeper's lock guards these.
+	term   leaseTerm
+	expiry *time.Timer
 }
 
 // GrantLease returns a lease that ends ttl after its last renewal. The context covers only the grant.
@@ -37,17 +32,22 @@ func (c *Client) GrantLease(ctx context.Context, ttl time.Duration) (*Lease, err
 	if ttl < time.Millisecond {
 		return nil, invalid("the lease's time to live is %v; give a duration such as 10*time.Second", ttl)
 	}
-	lease := &Lease{client: c, id: LeaseID(randomID()), ttl: ttl}
+	lease := &Lease{keeper: c.leases, id: LeaseID(randomID()), term: newLeaseTerm(ttl, c.replicas.renewalsPerTTL)}
 	request := &pb.LeaseGrantRequest{Lease: proto.Uint64(uint64(lease.id)), TtlMillis: millis(ttl)}
+	mayExist := false
+	call := rpc{method: pb.Lease_Grant_FullMethodName, request: request, reply: new(pb.LeaseGrantReply)}
+	call.failed = func(f *failure) { mayExist = mayExist || f.mayHaveEffect() }
 	// The time counts from the request. So a slow grant is repeated, which renews the lease.
-	for grants := 0; grants < grantsMax && time.Until(lease.heldUntil) < ttl/2; grants++ {
-		lease.heldUntil = time.Now().Add(ttl)
-		if err := c.replicas.call(ctx, rpc{method: pb.Lease_Grant_FullMethodName, request: request, reply: new(pb.LeaseGrantReply)}); err != nil {
+	for grants := 0; grants < grantsMax && time.Until(lease.term.heldUntil) < ttl/2; grants++ {
+		lease.term.renew(time.Now())
+		if err := c.replicas.call(ctx, call); err != nil {
+			if mayExist || grants > 0 {
+				c.leases.abandon(lease.id)
+			}
 			return nil, err
 		}
 	}
-	lease.held, lease.lose = context.WithCancel(c.life.ctx)
-	if err := c.life.spawn(lease.keepAlive); err != nil {
+	if err := c.leases.keep(lease); err != nil {
 		return nil, err
 	}
 	return lease, nil
@@ -57,57 +57,23 @@ func (c *Client) GrantLease(ctx context.Context, ttl time.Duration) (*Lease, err
 func (l *Lease) ID() LeaseID { return l.id }
 
 // IsHeld reports whether the lease is certain to be alive. Once it is false, it stays false.
-func (l *Lease) IsHeld() bool {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if !time.Now().Before(l.heldUntil) {
-		l.lose()
-	}
-	return l.held.Err() == nil
-}
+func (l *Lease) IsHeld() bool { return l.keeper.isHeld(l) }
 
 // Lost is closed when the lease is no longer certain to be alive. The client then stops renewing it, so its rows go.
 func (l *Lease) Lost() <-chan struct{} { return l.held.Done() }
 
 // Revoke ends the lease: the store deletes its rows and releases its claims. After an error, the lease expires.
+//
+// It waits for the store only while the lease would still be held. After that, it returns nil, and the client revokes
+// the lease in the background. So a stalled store never keeps a program from stopping its work.
 func (l *Lease) Revoke(ctx context.Context) error {
-	l.lose()
-	request := &pb.LeaseRevokeRequest{Lease: proto.Uint64(uint64(l.id))}
-	err := l.client.replicas.call(ctx, rpc{method: pb.Lease_Revoke_FullMethodName, request: request, reply: new(pb.LeaseRevokeReply)})
-	if hasReason(err, "LEASE_UNKNOWN") {
-		return nil
-	}
-	return err
-}
-
-// keepAlive is the only writer of heldUntil, so it reads that without the lock.
-func (l *Lease) keepAlive() {
-	defer l.lose()
-	interval := l.ttl / renewalsPerTTL
-	limit := interval
-	for l.client.life.sleep(l.held, time.Until(l.heldUntil.Add(interval-l.ttl))) && l.IsHeld() {
-		sent := time.Now()
-		hasEnded, err := l.renew(min(limit, l.heldUntil.Sub(sent)))
-		switch {
-		case hasEnded || !l.IsHeld():
-			return
-		case err == nil:
-			l.mu.Lock()
-			l.heldUntil = sent.Add(l.ttl)
-			l.mu.Unlock()
-		case !errors.Is(err, ErrUnavailable):
-			l.client.replicas.log.Warn("ordinal: a lease cannot be renewed, and keeps trying", "lease", l.id, "error", err)
-			l.client.life.sleep(l.held, min(interval/2, time.Until(l.heldUntil)))
+	if end := l.keeper.release(l); time.Now().Before(end) {
+		ctx, cancel := context.WithDeadline(ctx, end)
+		defer cancel()
+		if err := l.keeper.revoke(ctx, l.id); err == nil || time.Now().Before(end) {
+			return err
 		}
-		limit = max(interval, 2*time.Since(sent))
 	}
-}
-
-func (l *Lease) renew(limit time.Duration) (hasEnded bool, err error) {
-	ctx, cancel := context.WithTimeout(l.held, limit)
-	defer cancel()
-	// A stream with one request and one reply is the same as a unary call.
-	request, reply := &pb.KeepAliveRequest{Leases: []uint64{uint64(l.id)}}, new(pb.KeepAliveReply)
-	err = l.client.replicas.call(ctx, rpc{method: pb.Lease_KeepAlive_FullMethodName, request: request, reply: reply})
-	return len(reply.GetEndedLeases()) > 0, err
+	l.keeper.abandon(l.id)
+	return nil
 }

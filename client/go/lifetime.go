@@ -73,6 +73,14 @@ func (l *lifetime) end() {
 
 func (l *lifetime) wait() { l.running.Wait() }
 
+// wake leaves an element in a channel that has space for one.
+func wake(woken chan<- struct{}) {
+	select {
+	case woken <- struct{}{}:
+	default:
+	}
+}
+
 // A signal wakes all who wait for the next change of some state. The lock of that state guards it.
 type signal struct{ waiting chan struct{} }
 

@@ -35,9 +35,7 @@ func TestMain(m *testing.M) {
 		check(flag.Set("test.skip", "^Example"))
 	} else {
 		os.Setenv("ORDINAL_ADDRESSES", addresses)
-		client := must(ordinal.New(ordinal.WithTimeout(patience)))
-		clean(client)
-		client.Close()
+		clean()
 	}
 	m.Run()
 }
@@ -49,13 +47,15 @@ func connect(t *testing.T) (context.Context, *ordinal.Client) {
 	}
 	client := must(ordinal.New(ordinal.WithTimeout(patience), ordinal.WithOutcomeGrace(patience)))
 	t.Cleanup(func() {
-		clean(client)
 		client.Close()
+		clean()
 	})
 	return t.Context(), client
 }
 
-func clean(client *ordinal.Client) {
+func clean() {
+	client := must(ordinal.New(ordinal.WithTimeout(patience)))
+	defer client.Close()
 	var tx ordinal.Txn
 	tx.DeleteRange(ordinal.Range{Start: "a", End: "{"})
 	must(client.Commit(context.Background(), &tx))

@@ -22,16 +22,19 @@ const (
 type Option func(*config)
 
 type config struct {
-	addresses    []string
-	profile      string
-	tls          func() (*tls.Config, error) // Nil means plaintext.
-	token        func() (string, error)
-	name         string
-	timeout      time.Duration
-	firstAttempt time.Duration
-	outcomeGrace time.Duration // It is how long a withdrawn placement waits for its answer.
-	allowStale   bool
-	log          *slog.Logger
+	addresses      []string
+	profile        string
+	tls            func() (*tls.Config, error) // Nil means plaintext.
+	token          func() (string, error)
+	name           string
+	timeout        time.Duration
+	firstAttempt   time.Duration
+	firstSilence   time.Duration // It is the limit with which a stream begins.
+	outcomeGrace   time.Duration // It is how long a withdrawn placement waits for its answer.
+	membersPause   time.Duration
+	renewalsPerTTL int
+	allowStale     bool
+	log            *slog.Logger
 }
 
 // WithAddresses names replicas of the store, each as HOST:PORT. The client learns the other members from them.
@@ -56,6 +59,7 @@ func WithToken(token string) Option {
 }
 
 // WithTokenSource is like [WithToken] for a token that changes. Each request calls source, possibly concurrently.
+// That includes the requests in the background.
 func WithTokenSource(source func() (string, error)) Option {
 	return func(c *config) { c.token = source }
 }
@@ -75,7 +79,10 @@ func WithLogger(log *slog.Logger) Option { return func(c *config) { c.log = log 
 
 // configure applies the options, and completes them from the environment or the profile.
 func configure(options []Option) (config, error) {
-	c := config{name: "go", timeout: usualTimeout, firstAttempt: 3 * time.Second, outcomeGrace: time.Second}
+	c := config{
+		name: "go", timeout: usualTimeout, firstAttempt: 3 * time.Second, outcomeGrace: time.Second,
+		firstSilence: silenceMin, membersPause: 2 * time.Second, renewalsPerTTL: 4,
+	}
 	for _, apply := range options {
 		apply(&c)
 	}

@@ -162,10 +162,7 @@ func (p *Placer) update(change func(*ledger)) {
 		p.cancel()
 	}
 	if len(p.ledger.due)+len(p.ledger.withdrawals) > 0 {
-		select {
-		case p.woken <- struct{}{}:
-		default:
-		}
+		wake(p.woken)
 	}
 }
 

@@ -37,7 +37,7 @@ type link struct {
 func newLink(placer *Placer, prefixes []string) *link {
 	return &link{
 		placer: placer, replicas: placer.client.replicas, clientID: randomID(), prefixes: toBytes(prefixes),
-		contacted: make(chan struct{}), silenceLimit: silenceMin, pauses: linkPauses,
+		contacted: make(chan struct{}), silenceLimit: placer.client.replicas.firstSilence, pauses: linkPauses,
 	}
 }
 
@@ -101,9 +101,12 @@ func (l *link) follow(ctx context.Context, address string) error {
 		return err
 	}
 	defer stream.close()
+	waiting := &wait{address, func() { stream.cancel(nil) }}
+	l.replicas.leaderCheck.expect(waiting, suspectAfter)
+	defer l.replicas.leaderCheck.forget(waiting)
 	first, err := stream.next()
 	if err == nil {
-		err = l.exchange(stream, call, first)
+		err = l.exchange(stream, call, first, waiting)
 	}
 	if l.silenceLimit = stream.limit; err == errSilent {
 		if l.failure.Load() != nil {
@@ -129,7 +132,7 @@ func (l *link) reopen(address string) (opening *pb.Opening) {
 }
 
 // exchange sends and receives on a stream that has had its first reply.
-func (l *link) exchange(stream *stream[pb.PlaceReply], call pb.Placer_PlaceClient, reply *pb.PlaceReply) error {
+func (l *link) exchange(stream *stream[pb.PlaceReply], call pb.Placer_PlaceClient, reply *pb.PlaceReply, waiting *wait) error {
 	if err := l.store.checkGeneration(); err != nil {
 		return err
 	}
@@ -145,10 +148,11 @@ func (l *link) exchange(stream *stream[pb.PlaceReply], call pb.Placer_PlaceClien
 		stream.cancel(nil)
 		<-sent
 	}()
-	l.replicas.learnMembers(stream.ctx, stream.conn.address)
+	l.replicas.meetMembers(stream.ctx, stream.conn.address)
 	l.reportContact(nil)
 	for began := time.Now(); err == nil; reply, err = stream.next() {
 		stream.adaptLimit(false)
+		l.replicas.leaderCheck.expect(waiting, heartbeatOverdue)
 		if len(reply.GetAnswers()) > 0 || time.Since(began) >= servedMin {
 			l.endOutage()
 		}
@@ -182,7 +186,7 @@ func (l *link) recover(ctx context.Context, address string, ended error) error {
 	}
 	if failed.code == codes.Unimplemented && failed.reason == "" {
 		// During an upgrade, the leader may be newer than this replica.
-		l.replicas.learnMembers(ctx, address)
+		l.replicas.meetMembers(ctx, address)
 		if l.olderReplicas++; l.olderReplicas > l.replicas.knownCount() {
 			return errorOf(nil, "%s has no placer; upgrade the store first, or check that this is a replica's port for clients", address)
 		}

@@ -2,32 +2,30 @@ package ordinal
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/metadata"
 	"google.golang.org/protobuf/proto"
-
-	pb "example.com/ordinal/internal/storepb"
 )
 
-const (
-	historyHeader = "ordinal-history"
-	membersPause  = 10 * time.Second
-)
+const historyHeader = "ordinal-history"
 
 // replicas knows the members of the store, and makes single attempts of calls.
 type replicas struct {
 	config
-	life  *lifetime
-	conns *connections
-	store *identity
+	life          *lifetime
+	conns         *connections
+	store         *identity
+	leaderCheck   *leaderCheck
+	hasMetMembers atomic.Bool
 
-	mu         sync.Mutex
-	route      route
-	membersDue time.Time
+	mu    sync.Mutex
+	route route
 	// The history that a recovered store has announced. The replicas of earlier histories then refuse this client.
 	history string
 }
@@ -43,7 +41,9 @@ type rpc struct {
 
 func newReplicas(config config, life *lifetime) *replicas {
 	store := newIdentity(config.addresses, func(text string) { config.log.Warn("ordinal: " + text) })
-	return &replicas{config: config, life: life, conns: newConnections(config.tls), store: store, route: newRoute(config.addresses)}
+	r := &replicas{config: config, life: life, conns: newConnections(config.tls), store: store, route: newRoute(config.addresses)}
+	r.leaderCheck = &leaderCheck{replicas: r, waits: map[*wait]time.Time{}}
+	return r
 }
 
 func (r *replicas) close() { r.conns.close() }
@@ -58,6 +58,19 @@ func (r *replicas) knownCount() int {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return len(r.route.known)
+}
+
+func (r *replicas) othersThan(address string) []string {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return slices.DeleteFunc(slices.Clone(r.route.known), func(each string) bool { return each == address })
+}
+
+// leave moves on from a replica, to the leader if that is not empty.
+func (r *replicas) leave(address, leader string) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.route.leave(address, leader)
 }
 
 func (r *replicas) announcedHistory() string {
@@ -105,6 +118,11 @@ func (r *replicas) attempt(ctx context.Context, address string, limit time.Durat
 		return err
 	}
 	defer r.conns.release(conn)
+	if isForTheLeader(call.method) {
+		waiting := &wait{address, cancel}
+		r.leaderCheck.expect(waiting, suspectAfter)
+		defer r.leaderCheck.forget(waiting)
+	}
 	var headers, trailers metadata.MD
 	if err := conn.Invoke(ctx, call.method, call.request, call.reply, grpc.Header(&headers), grpc.Trailer(&trailers)); err != nil {
 		return store.checkError(err, trailers)
@@ -120,31 +138,6 @@ func (r *replicas) attempt(ctx context.Context, address string, limit time.Durat
 		}
 	}
 	return nil
-}
-
-// learnMembers asks a replica for the members of the store, if that is due.
-func (r *replicas) learnMembers(ctx context.Context, address string) {
-	r.mu.Lock()
-	isDue := !time.Now().Before(r.membersDue)
-	if isDue {
-		r.membersDue = time.Now().Add(membersPause)
-	}
-	r.mu.Unlock()
-	if !isDue {
-		return
-	}
-	status := new(pb.StatusReply)
-	err := r.attempt(ctx, address, r.firstAttempt, rpc{method: pb.Store_Status_FullMethodName, request: new(pb.StatusRequest), reply: status})
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if err == nil {
-		members := mapped(status.GetMembers(), (*pb.Member).GetAddress)
-		r.route.learn(members)
-		r.store.listed(members)
-		r.conns.retire(func(conn *connection) bool { return !r.route.includes(conn.address) })
-	} else if failed := failureOf(err); failed != nil && failed.isTransient() {
-		r.membersDue = time.Time{} // Without the members, the client could not leave its only seed.
-	}
 }
 
 // unavailable returns the error for a request that no replica has served. The failure and the cause may be nil.

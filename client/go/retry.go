@@ -18,7 +18,7 @@ func (r *replicas) call(ctx context.Context, call rpc) error {
 		address, began := r.current(), time.Now()
 		err := r.attempt(ctx, address, limit, call)
 		if err == nil {
-			r.learnMembers(ctx, address)
+			r.meetMembers(ctx, address)
 			return nil
 		}
 		failed := failureOf(err)
@@ -78,9 +78,7 @@ func (r *replicas) recover(address string, failed, previous *failure) error {
 		r.conns.retire(func(conn *connection) bool { return conn.address == address }) // A new one reads the files again.
 	}
 	if !mayBeRenewed && failed.reason != "OVERLOADED" {
-		r.mu.Lock()
-		defer r.mu.Unlock()
-		r.route.leave(address, failed.leader)
+		r.leave(address, failed.leader)
 	}
 	return nil
 }

@@ -151,6 +151,7 @@ func errorFor(reason string) error {
 	code, ok := map[string]codes.Code{
 		"NOT_LEADER": codes.Unavailable, "CONFLICT": codes.Aborted, "EXPIRED": codes.Unauthenticated,
 		"OVERLOADED": codes.ResourceExhausted, "STORE_FULL": codes.ResourceExhausted, "MALFORMED": codes.InvalidArgument,
+		"DENIED": codes.PermissionDenied, "BAD_TOKEN": codes.Unauthenticated,
 	}[reason]
 	if !ok {
 		code = codes.FailedPrecondition

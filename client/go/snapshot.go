@@ -138,20 +138,37 @@ func (s *Snapshot) find(ctx context.Context, request *pb.FindMomentRequest) erro
 
 // read takes either keys or a range.
 func (s *Snapshot) read(ctx context.Context, keys [][]byte, span *pb.Range) iter.Seq2[Row, error] {
-	return pagedRows(func(previous *pb.ReadReply) (*pb.ReadReply, error) {
-		request := &pb.ReadRequest{Keys: keys, Range: span, Continuation: previous.GetContinuation()}
-		if s.at == nil {
-			request.Consistency, request.Turn = linearizable(), s.hot.turn(keys)
-		} else {
-			request.Consistency, request.History = &pb.ReadRequest_At{At: uint64(s.at.order)}, proto.Uint64(s.at.history)
+	return pagedRows(func(previous *pb.ReadReply) (*pb.ReadReply, error) { return s.page(ctx, keys, span, previous) })
+}
+
+// messages reads up to keysPerRequest keys from the store, with the fields that a [Row] lacks.
+func (s *Snapshot) messages(ctx context.Context, keys []string) (_ map[string]*pb.Row, err error) {
+	wanted, rows := toBytes(slices.Compact(slices.Sorted(slices.Values(keys)))), map[string]*pb.Row{}
+	for page := (*pb.ReadReply)(nil); page == nil || page.Continuation != nil; {
+		if page, err = s.page(ctx, wanted, nil, page); err != nil {
+			return nil, err
 		}
-		page := new(pb.ReadReply)
-		err := s.replicas.call(ctx, rpc{method: pb.Store_Read_FullMethodName, request: request, reply: page})
-		if err == nil && s.at == nil {
-			s.at = &position{OrderID(page.GetOrder()), page.GetHistory()}
+		for _, row := range page.GetRows() {
+			rows[string(row.GetKey())] = row
 		}
-		return page, err
-	})
+	}
+	return rows, nil
+}
+
+// page returns the first page if previous is nil.
+func (s *Snapshot) page(ctx context.Context, keys [][]byte, span *pb.Range, previous *pb.ReadReply) (*pb.ReadReply, error) {
+	request := &pb.ReadRequest{Keys: keys, Range: span, Continuation: previous.GetContinuation()}
+	if s.at == nil {
+		request.Consistency, request.Turn = linearizable(), s.hot.turn(keys)
+	} else {
+		request.Consistency, request.History = &pb.ReadRequest_At{At: uint64(s.at.order)}, proto.Uint64(s.at.history)
+	}
+	page := new(pb.ReadReply)
+	err := s.replicas.call(ctx, rpc{method: pb.Store_Read_FullMethodName, request: request, reply: page})
+	if err == nil && s.at == nil {
+		s.at = &position{OrderID(page.GetOrder()), page.GetHistory()}
+	}
+	return page, err
 }
 
 // pagedRows yields the rows of all pages. For the first page, fetch gets nil.

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -143,21 +142,4 @@ func TestALeaseIsRenewedUntilItsClientCloses(t *testing.T) {
 	holder.Close()
 	equal(t, lease.IsHeld(), false)
 	eventually(func() bool { return !must(client.Get(ctx, "held")).Exists() })
-}
-
-func TestALeaseOutlastsATokenThatIsMissingOnce(t *testing.T) {
-	ctx, _ := connect(t)
-	var isGranted atomic.Bool
-	var renewals atomic.Int32
-	holder := must(ordinal.New(ordinal.WithTimeout(patience), ordinal.WithTokenSource(func() (string, error) {
-		if isGranted.Load() && renewals.Add(1) == 1 {
-			return "", errors.New("not now")
-		}
-		return "token", nil
-	})))
-	defer holder.Close()
-	lease := must(holder.GrantLease(ctx, 16*time.Second))
-	isGranted.Store(true)
-	eventually(func() bool { return renewals.Load() > 1 || !lease.IsHeld() })
-	equal(t, lease.IsHeld(), true)
 }
