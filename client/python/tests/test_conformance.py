@@ -11,6 +11,7 @@ from typing import Any
 import grpc
 import pytest
 from google.protobuf import text_format
+from stage import fail
 
 from ordinal.store import (
     Client,
@@ -28,14 +29,6 @@ from ordinal.store._wire import Message, message, message_type
 
 Json = dict[str, Any]
 FOLDER = Path(__file__).parents[2] / "conformance"
-CODES = {
-    "LOST": "UNAVAILABLE",
-    "NOT_LEADER": "UNAVAILABLE",
-    "CONFLICT": "ABORTED",
-    "MALFORMED": "INVALID_ARGUMENT",
-    "OVERLOADED": "RESOURCE_EXHAUSTED",
-    "STORE_FULL": "RESOURCE_EXHAUSTED",
-}
 
 
 def cases(file: str) -> pytest.MarkDecorator:
@@ -77,17 +70,6 @@ class Replica:
         while self.replies and (reply := self.replies.pop(0)) != "LOST":
             yield text_format.Parse(reply, message("SubscribeReply")).SerializeToString()
         fail(context, "LOST")
-
-
-def fail(context: Any, reason: str) -> None:
-    code = CODES.get(reason, "FAILED_PRECONDITION")
-    if reason != "LOST":
-        info = message("ErrorInfo", reason=reason, domain="ordinal.dev").SerializeToString()
-        status = message("RpcStatus", details=[{"type_url": "google.rpc.ErrorInfo", "value": info}])
-        if code == "RESOURCE_EXHAUSTED":
-            status.details.add(type_url="google.rpc.RetryInfo")
-        context.set_trailing_metadata([("grpc-status-details-bin", status.SerializeToString())])
-    context.abort(grpc.StatusCode[code], "scripted")
 
 
 @contextmanager

@@ -157,7 +157,7 @@ def test_the_end_of_a_lease_deletes_its_keys_and_releases_its_claims(client: Cli
 def test_a_holder_learns_from_its_renewal_that_the_lease_has_ended(
     client: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("ordinal.store._lease.RENEWALS_A_TTL", 1200)
+    monkeypatch.setattr("ordinal.store._renewals.RENEWALS_A_TTL", 1200)
     lease = client.lease(3600)
     finish(client._replicas.call("Lease/Revoke", message("LeaseRevokeRequest", lease=lease.id)))
     assert lease.lost.wait(PATIENCE)

@@ -3,10 +3,19 @@
 from pkgutil import extend_path
 
 from ._aio.client import AsyncClient
-from ._aio.handles import AsyncLease, AsyncMirror, AsyncPlacer, AsyncPoolWatch, AsyncSubscription
+from ._aio.handles import AsyncLeadership, AsyncLease, AsyncMirror, AsyncPlacer, AsyncPoolWatch, AsyncSubscription
 from ._aio.views import AsyncTransaction, AsyncView
 from ._client import Client
-from ._errors import DeniedError, NotRetainedError, OutcomeUnknownError, RefusedError, StoreError, UnavailableError
+from ._errors import (
+    DeniedError,
+    LeaseLostError,
+    NotRetainedError,
+    OutcomeUnknownError,
+    RefusedError,
+    StoreError,
+    UnavailableError,
+)
+from ._leadership import Leadership
 from ._lease import Lease
 from ._mirror import Mirror
 from ._placing.placer import Placer
@@ -27,6 +36,7 @@ __path__ = extend_path(__path__, __name__)
 __all__ = [
     "Allocation",
     "AsyncClient",
+    "AsyncLeadership",
     "AsyncLease",
     "AsyncMirror",
     "AsyncPlacer",
@@ -41,7 +51,9 @@ __all__ = [
     "Demand",
     "DeniedError",
     "Devices",
+    "Leadership",
     "Lease",
+    "LeaseLostError",
     "Mirror",
     "Names",
     "NotRetainedError",

@@ -9,6 +9,7 @@ from typing import TypeVar
 from ._connection import Connection, connect
 from ._errors import OutcomeUnknownError, StoreError
 from ._forks import refuse_inherited
+from ._leadership import Leadership
 from ._lease import Lease
 from ._mirror import Mirror, RowCopy
 from ._placing.link import Link
@@ -147,12 +148,21 @@ class Client(AbstractContextManager["Client"]):
 
     def lease(self, ttl: float) -> Lease:
         """Grants a lease that ends `ttl` seconds after its last renewal."""
-        lease = Lease(self._replicas, ttl)
-        finish(lease._grant())
-        return lease
+        return Lease(self._connection.leases, finish(self._connection.leases.grant(ttl)))
+
+    def campaign(self, key: Data, value: Data, lease: Lease, *, timeout: float | None = None) -> Leadership:
+        """Waits until `key` is free, and then puts `value` there under `lease`. Others can read that value.
+
+        Candidates win in no particular order, and compete with those in Java and Go. It raises `LeaseLostError` if the
+        lease is lost meanwhile, and `TimeoutError` if another still leads after `timeout` seconds. After an error, the
+        client gives the key back if it has won it after all.
+        """
+        leadership = Leadership(self._connection.elections, key, value, lease)
+        finish(self._connection.elections.win(leadership, timeout))
+        return leadership
 
     def close(self) -> None:
-        """Ends its placers, session, subscriptions, mirrors and watches. Leases that are still open expire."""
+        """Ends its placers, session, subscriptions, mirrors and watches. Open leases expire, with their leaderships."""
         finish(self._connection.close())
 
     def __exit__(self, *_: object) -> None:

@@ -4,9 +4,11 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 
 from .._settings import split, variables
+from ._elections import Elections
 from ._errors import OutcomeUnknownError
 from ._forks import is_inherited, refuse_inherited
 from ._hot_keys import HotKeys
+from ._keeper import Keeper
 from ._placing.link import Link
 from ._replicas import Replicas
 from ._runtime import Runtime
@@ -48,6 +50,8 @@ class Connection:
         self.hot = HotKeys()
         self.placers: set[Link] = set()
         self._sessions = Sessions(replicas, name)
+        self.leases = Keeper(replicas)
+        self.elections = Elections(replicas, self._sessions)
 
     async def commit(self, transaction: BaseTransaction) -> Committed:
         request, choices = write_request(transaction), len(transaction._choices)

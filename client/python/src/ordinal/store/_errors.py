@@ -31,6 +31,10 @@ class NotRetainedError(StoreError):
     """The store does not have this order ID. Take a new snapshot."""
 
 
+class LeaseLostError(StoreError):
+    """A campaign's lease was lost or closed before it had won."""
+
+
 class OutcomeUnknownError(StoreError):
     """The transaction may have committed, or may still. Ask `Client.query_outcome`."""
 

@@ -2,22 +2,27 @@
 
 import threading
 import time
+import weakref
 from collections.abc import Callable, Sequence
+from contextlib import nullcontext, suppress
+from functools import partial
 from typing import Any
 
 import grpc
 
 from .._backoff import pauses
+from ._chore import Chore, Step
 from ._errors import DeniedError, Failure, StoreError, UnavailableError
 from ._forks import note_closed, note_connected, refuse_inherited
 from ._identity import Detours, StoreIdentity
+from ._leader_check import FOR_THE_LEADER, LeaderCheck
 from ._runtime import Headers, Requests, Runtime, Stream
 from ._security import Tls, credentials, is_loopback
 from ._store_header import CheckedStream, StoreHeader
 from ._wire import Message, message
 
 FIRST_ATTEMPT_SECONDS = 3.0
-MEMBERS_PAUSE_SECONDS = 10
+MEMBERS_PAUSE_SECONDS = 2.0
 _HISTORY_HEADER = "ordinal-history"
 _OPTIONS = [
     ("grpc.max_receive_message_length", 32 << 20),
@@ -31,6 +36,15 @@ _OPTIONS = [
     ("grpc.use_local_subchannel_pool", 1),
     ("grpc.enable_http_proxy", 0),
 ]
+
+
+async def _follow_members(reference: "weakref.ref[Replicas]") -> float | None:
+    """So even an idle client survives the replacement of all replicas. It ends if the program drops the client."""
+    if (replicas := reference()) is None:
+        return None
+    with suppress(Exception):  # The known addresses stay in use.
+        replicas._learn(await replicas.call("Store/Status", message("StatusRequest")))
+    return MEMBERS_PAUSE_SECONDS
 
 
 class Replicas:
@@ -56,17 +70,32 @@ class Replicas:
         self._seeds = list(seeds)
         self._known = list(seeds)
         self._turn = 0
-        self._members_due = 0.0
+        self._is_used = self._has_met_members = False
         self._tls = tls
         self._token = token
         # The history that a recovered store has announced. The replicas of earlier histories then refuse this client.
         self._history = ""
         self._channels: dict[str, Any] = {}
         self._lock = threading.Lock()
+        self._closers: list[Callable[[], None]] = []
+        self._following = self.chore("members", partial(_follow_members, weakref.ref(self)))
+        self.leader_check = LeaderCheck(self)
 
     @property
     def known_count(self) -> int:
         return len(self._known)
+
+    def others_than(self, address: str) -> list[str]:
+        return [each for each in self._known if each != address]
+
+    def chore(self, name: str, step: Step) -> Chore:
+        """Returns a chore that ends with the client."""
+        chore = Chore(self.runtime, name, step)
+        self.at_close(chore.close)
+        return chore
+
+    def at_close(self, closer: Callable[[], None]) -> None:
+        self._closers.append(closer)
 
     def begin_use(self) -> None:
         """Raises an error if the client is closed or inherited. A client that was never used survives a fork."""
@@ -74,6 +103,9 @@ class Replicas:
         with self._lock:
             self._require_open()
             note_connected(self)
+            was_used, self._is_used = self._is_used, True
+        if not was_used:
+            self._following.run_within(MEMBERS_PAUSE_SECONDS)
 
     async def call(
         self,
@@ -98,7 +130,7 @@ class Replicas:
             except grpc.RpcError as error:
                 failure = Failure(error)
             else:
-                await self._learn_members(address, min(limit, deadline - time.monotonic()))
+                await self._meet_members(address, min(limit, deadline - time.monotonic()))
                 return reply
             failures.append(failure)
             self.recover(address, failure, failures[-2] if len(failures) > 1 else None)
@@ -115,11 +147,24 @@ class Replicas:
     async def stream(self, address: str, method: str, request: Message | Requests) -> Stream:
         """Opens a stream of replies."""
         self.begin_use()
-        await self._learn_members(address, FIRST_ATTEMPT_SECONDS)
+        await self._meet_members(address, FIRST_ATTEMPT_SECONDS)
         store = StoreHeader(self.store, address)
         headers = self._headers(store, self._history)
         with self._lock:
             return CheckedStream(self.runtime.stream(self._channel(address), method, request, headers), store)
+
+    async def status_at(self, address: str, seconds: float) -> Message:
+        """Makes one attempt, which may raise `grpc.RpcError`."""
+        return await self._attempt(address, "Store/Status", message("StatusRequest"), seconds)
+
+    def leave(self, address: str, leader: str) -> None:
+        """Moves on from a replica that no longer leads. A blocking call ends only with its channel, so all calls do."""
+        with self._lock:
+            if self.current == address:
+                self.current = leader
+            channel = self._channels.pop(address, None)
+        if channel is not None:
+            self.runtime.disconnect(channel)
 
     def replace(self, address: str, connection: object) -> None:
         """Makes later calls use a new connection. One that has lost packets may stay blocked."""
@@ -156,6 +201,8 @@ class Replicas:
         with self._lock:
             self.closed.set()
             channels, self._channels = self._channels, {}
+        for closer in self._closers:
+            closer()
         await self.runtime.close(channels.values())
         note_closed(self)
 
@@ -179,10 +226,13 @@ class Replicas:
         with self._lock:
             channel = self._channel(address)
         try:
-            reply, announced = await self.runtime.call(channel, method, request, seconds, headers)
+            with self.leader_check.watching(address) if method in FOR_THE_LEADER else nullcontext():
+                reply, announced = await self.runtime.call(channel, method, request, seconds, headers)
         except ValueError:
-            self._require_open()
-            raise
+            if channel is self._channels.get(address):
+                raise
+            # Another thread has just closed the channel, or the client.
+            return await self._attempt(address, method, request, seconds, generation)
         except grpc.RpcError as error:
             store.check_error(error)
             raise
@@ -193,19 +243,21 @@ class Replicas:
                 self._history = dict(announced).get(_HISTORY_HEADER, sent)
         return reply
 
-    async def _learn_members(self, address: str, seconds: float) -> None:
-        if time.monotonic() < self._members_due:
+    async def _meet_members(self, address: str, seconds: float) -> None:
+        """Asks the first replica in use, because the client may have to leave its only seed a moment later."""
+        if self._has_met_members:
             return
-        self._members_due = time.monotonic() + MEMBERS_PAUSE_SECONDS
+        self._has_met_members = True
         try:
-            status = await self._attempt(address, "Store/Status", message("StatusRequest"), seconds)
+            self._learn(await self.status_at(address, seconds))
         except grpc.RpcError as error:
-            if Failure(error).is_transient:
-                self._members_due = 0.0  # Without the members, it could not leave its only seed.
-            return
+            self._has_met_members = not Failure(error).is_transient
         except StoreError:
+            self._has_met_members = False
+
+    def _learn(self, status: Message) -> None:
+        if not (members := [each.address for each in status.members if each.address]):
             return
-        members = [each.address for each in status.members if each.address]
         self.store.listed(members)
         with self._lock:
             self._known = list(dict.fromkeys(self._seeds + members))

@@ -68,6 +68,10 @@ class Runtime(ABC):
         """Closes a channel once its calls have ended."""
 
     @abstractmethod
+    def disconnect(self, channel: Any) -> None:
+        """Closes a channel now. Its calls fail as cancelled."""
+
+    @abstractmethod
     async def call(
         self, channel: Any, method: str, request: Message, seconds: float, headers: Headers
     ) -> tuple[Message, Headers]: ...
@@ -172,6 +176,9 @@ class Threads(Runtime):
 
     def abandon(self, channel: Any) -> None:
         """The garbage collector closes it."""
+
+    def disconnect(self, channel: Any) -> None:
+        channel.close()
 
     async def call(
         self, channel: Any, method: str, request: Message, seconds: float, headers: Headers

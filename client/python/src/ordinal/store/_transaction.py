@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Self, TypeVar
 
 from ._footprint import Footprint, Freed
+from ._leadership import BaseLeadership
 from ._lease import BaseLease
 from ._pools import Demand, checked_amount, checked_label, write_amounts
 from ._runtime import finish
@@ -171,6 +172,13 @@ class Writes:
     def require_lease(self, lease: BaseLease | int) -> Self:
         """Requires that the lease has not ended. That fences a holder who was paused."""
         return self._require(lease_alive=_id_of(lease))
+
+    def require_leadership(self, leadership: BaseLeadership) -> Self:
+        """Requires that this leadership has not ended. A later one does not do, even with the same value and lease."""
+        self.require_lease(leadership._lease)
+        for key, value in leadership._rows.values.items():
+            self.require_value(key, value)
+        return self
 
     def _demands(self, demands: tuple[Demand, ...]) -> list[Message]:
         for each in demands:

@@ -95,11 +95,14 @@ class Pages:
         self.has_more = True
 
     async def next(self) -> Iterator[Row]:
+        return (read_row(row, row.modified_at) for row in await self.next_messages())
+
+    async def next_messages(self) -> list[Message]:
         refuse_inherited()
         page = await self._fetch(self._request)
         self.has_more = page.HasField("continuation")
         self._request.continuation, self._request.history = page.continuation, page.history
-        return (read_row(row, row.modified_at) for row in page.rows)
+        return list(page.rows)
 
 
 def rows_of(pages: Pages) -> Iterator[Row]:
@@ -132,11 +135,15 @@ class Reader:
             return self.known_position
 
     async def get_all(self, keys: Iterable[Data]) -> dict[bytes, Row]:
+        return {key: read_row(row, row.modified_at) for key, row in (await self.messages(keys)).items()}
+
+    async def messages(self, keys: Iterable[Data]) -> dict[bytes, Message]:
+        """Returns the rows with the fields that a `Row` lacks."""
         wanted, found = sorted(set(map(encode, keys))), {}
         for at in range(0, len(wanted), KEYS_A_REQUEST):
             pages = Pages(self._page, message("ReadRequest", keys=wanted[at : at + KEYS_A_REQUEST]))
             while pages.has_more:
-                found.update({row.key: row for row in await pages.next()})
+                found.update({row.key: row for row in await pages.next_messages()})
         return found
 
     def scan(self, keys: Range | Data) -> Pages:

@@ -16,7 +16,16 @@ from .._security import Tls
 from .._transaction import Transaction
 from .._values import Committed, Data, Range, Row
 from .._view import Position, Reader, View, find_position, list_holders
-from .handles import AsyncLease, AsyncMirror, AsyncPlacer, AsyncPoolWatch, AsyncSubscription, Closing, Opening
+from .handles import (
+    AsyncLeadership,
+    AsyncLease,
+    AsyncMirror,
+    AsyncPlacer,
+    AsyncPoolWatch,
+    AsyncSubscription,
+    Closing,
+    Opening,
+)
 from .runtime import Tasks
 from .views import AsyncTransaction, AsyncView, Unmirrored, rows_of
 
@@ -142,11 +151,19 @@ class AsyncClient(Closing):
 
     def lease(self, ttl: float) -> Opening[AsyncLease]:
         async def grant() -> AsyncLease:
-            lease = AsyncLease(self._replicas, ttl)
-            await lease._grant()
-            return lease
+            return AsyncLease(self._connection.leases, await self._connection.leases.grant(ttl))
 
         return Opening(grant())
+
+    def campaign(
+        self, key: Data, value: Data, lease: AsyncLease, *, timeout: float | None = None
+    ) -> Opening[AsyncLeadership]:
+        async def win() -> AsyncLeadership:
+            leadership = AsyncLeadership(self._connection.elections, key, value, lease)
+            await self._connection.elections.win(leadership, timeout)
+            return leadership
+
+        return Opening(win())
 
     async def close(self) -> None:
         await self._connection.close()

@@ -9,6 +9,7 @@ from typing import Any, Generic, Self, TypeVar, cast
 
 from .._errors import keeping_interruption
 from .._follower import BaseFollower
+from .._leadership import BaseLeadership
 from .._lease import BaseLease
 from .._placing.call import Call, Outcome, options_of
 from .._placing.link import Link
@@ -59,10 +60,21 @@ class AsyncLease(BaseLease, Closing):
 
     @property
     def lost(self) -> asyncio.Event:
-        return cast(asyncio.Event, self._lost)
+        return cast(asyncio.Event, self._term.lost)
 
     async def close(self) -> None:
         await self._revoke()
+
+
+class AsyncLeadership(BaseLeadership, Closing):
+    """A `Leadership` for asyncio."""
+
+    @property
+    def lost(self) -> asyncio.Event:
+        return cast(asyncio.Event, self._lost)
+
+    async def close(self) -> None:
+        await self._resign()
 
 
 class _AsyncFollower(BaseFollower[V], Closing):

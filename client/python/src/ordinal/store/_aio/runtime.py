@@ -115,6 +115,11 @@ class Tasks(Runtime):
         self._abandoned.add(channel)
         self._close_if_unused(channel)
 
+    def disconnect(self, channel: Any) -> None:
+        for call in self._calls[channel].copy():
+            call.cancel()
+        self.abandon(channel)
+
     async def call(
         self, channel: Any, method: str, request: Message, seconds: float, headers: Headers
     ) -> tuple[Message, Headers]:

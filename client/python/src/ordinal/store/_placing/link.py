@@ -13,7 +13,7 @@ from .._forks import refuse_inherited
 from .._replicas import Replicas
 from .._runtime import Threads
 from .._sessions import random_id
-from .._silence import SILENCE_SECONDS, SILENCE_SECONDS_MAX, SilenceTimer
+from .._silence import OVERDUE_SECONDS, SILENCE_SECONDS, SILENCE_SECONDS_MAX, SilenceTimer
 from .._values import Data, encode
 from .._wire import Message, message
 from .call import Call
@@ -164,21 +164,26 @@ class Link:
         connection = self.replicas.connection(address)
         self._stream = stream = SilenceTimer(runtime, call, self._silence_limit, self._note_served)
         try:
-            while not self._has_ended and (reply := await stream.read_any()) is not None:
-                if self._generation != self.replicas.store.generation:
-                    return
-                calls.receive(reply)
-                if not calls.has_stream:
-                    calls.attach(outbox)
-                    self._started.set()
-                if reply.answers and self._unserved_since:
-                    self._note_served()
+            with self.replicas.leader_check.watching(address) as wait:
+                while not self._has_ended and (reply := await stream.read_any()) is not None:
+                    if self._generation != self.replicas.store.generation:
+                        return
+                    wait.suspect_at = time.monotonic() + OVERDUE_SECONDS
+                    self._receive(reply, outbox)
         finally:
             stream.cancel()  # It comes first, because after a half-close the calls would go on.
             calls.detach(outbox)
             self._silence_limit = min(2 * stream.limit, SILENCE_SECONDS_MAX) if stream.has_expired else stream.limit
             if stream.has_expired:
                 self.replicas.replace(address, connection)
+
+    def _receive(self, reply: Message, outbox: Outbox) -> None:
+        self.calls.receive(reply)
+        if not self.calls.has_stream:
+            self.calls.attach(outbox)
+            self._started.set()
+        if reply.answers and self._unserved_since:
+            self._note_served()
 
     def _forget_replaced_store(self) -> None:
         """Order IDs and turns mean nothing in another store."""

@@ -1,0 +1,201 @@
+"""Leases, elections and members, in what the shared cases leave to each language."""
+
+import asyncio
+import gc
+import os
+import threading
+from collections.abc import Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any
+
+import pytest
+from stage import HOUR, PATIENCE, Stage, both_clients, connected, done, eventually, on_a_loop
+from test_background_conformance import describe
+
+from ordinal.store import (
+    AsyncClient,
+    Client,
+    LeaseLostError,
+    RefusedError,
+    StoreError,
+    Transaction,
+    _elections,
+    _renewals,
+    _replicas,
+)
+from ordinal.store._wire import Message
+
+
+@pytest.fixture
+def replica(monkeypatch: pytest.MonkeyPatch) -> Iterator[Stage]:
+    """A lease of an hour is renewed ten times a second."""
+    monkeypatch.setattr(_replicas, "FIRST_ATTEMPT_SECONDS", PATIENCE)
+    monkeypatch.setattr(_renewals, "RENEWALS_A_TTL", 10 * HOUR)
+    monkeypatch.setattr(_elections, "PAUSE_SECONDS", 0.02)
+    with Stage() as replica:
+        yield replica
+
+
+def stall(replica: Stage) -> None:
+    replica.on_keep_alive, replica.on_write = lambda leases: ([], "HUNG"), lambda transaction: "HUNG"
+
+
+def test_twenty_thousand_leases_that_began_apart_need_five_requests_for_each_renewal() -> None:
+    terms = [_renewals.Term(id, 10, threading.Event()) for id in range(20_000)]
+    for term in terms:
+        term.renew(term.id / 2000)
+    for now in (12.5, 15, 17.5):
+        sizes = []
+        while request := _renewals.next_request(terms, now):
+            sizes.append(len(request))
+            for term in request:
+                term.renew(now)
+        assert sizes == [4096] * 4 + [3616]
+
+
+@on_a_loop
+async def test_a_stalled_store_does_not_keep_a_program_in_the_block_of_its_lost_lease(replica: Stage) -> None:
+    stall(replica)
+    async with AsyncClient(replica.address, timeout=HOUR) as client, client.lease(0.1) as lease:
+        await lease.lost.wait()
+    with Client(replica.address, timeout=HOUR) as blocking, blocking.lease(0.1) as other:
+        assert other.lost.wait(PATIENCE)
+
+
+@both_clients
+@on_a_loop
+async def test_a_revocation_waits_no_longer_than_its_lease_lasts(kind: Any, replica: Stage) -> None:
+    async with connected(kind, replica.address) as client:
+        lease = await done(client.lease(0.3))
+        await done(lease.close())
+        await eventually(lambda: lease.id in replica.revoked)
+
+
+@both_clients
+@on_a_loop
+async def test_a_short_lease_is_renewed_beside_a_long_one_while_the_token_fails_at_times(
+    kind: Any, replica: Stage
+) -> None:
+    errors, renewed = list[Exception](), list[int]()
+
+    def token() -> str:
+        if errors:
+            raise errors.pop()
+        return "token"
+
+    def note(leases: Sequence[int]) -> tuple[Sequence[int], str]:
+        renewed.extend(() if errors else leases)
+        return [], ""
+
+    async with connected(kind, replica.address, token=token) as client:
+        await done(client.lease(8000 * HOUR))
+        short = await done(client.lease(HOUR))
+        errors += [RuntimeError("not now")] * 3
+        replica.on_keep_alive = note
+        await eventually(lambda: renewed)
+        assert (set(renewed), short.is_held) == ({short.id}, True)
+
+
+def test_a_client_that_the_program_drops_stops_asking_for_the_members(
+    replica: Stage, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(_replicas, "MEMBERS_PAUSE_SECONDS", 0.05)
+    before = set(threading.enumerate())
+    client = Client(replica.address, timeout=PATIENCE)
+    client.delete("k")
+    [following] = [each for each in set(threading.enumerate()) - before if each.name == "ordinal-members"]
+    del client
+    for _ in range(10 * PATIENCE):
+        gc.collect()
+        following.join(0.1)
+        if not following.is_alive():
+            return
+    pytest.fail("the thread still runs")
+
+
+@on_a_loop
+async def test_a_win_for_which_nobody_waits_is_given_back(replica: Stage) -> None:
+    sent: list[str] = []
+
+    def write(transaction: Message) -> str:
+        sent.append(describe(transaction))
+        return "HUNG" if len(sent) == 1 else ""
+
+    replica.on_write = write
+    async with AsyncClient(replica.address, timeout=PATIENCE) as client:
+        campaign = asyncio.ensure_future(client.campaign("leader", "", await client.lease(HOUR)))
+        await eventually(lambda: sent)
+        campaign.cancel()
+        await eventually(lambda: "delete leader" in sent[-1])
+    assert campaign.cancelled()
+
+
+@both_clients
+@on_a_loop
+async def test_a_resignation_goes_on_in_the_background(kind: Any, replica: Stage) -> None:
+    replies = ["", "STORE_FULL", ""]
+    replica.on_write = lambda transaction: replies.pop(0)
+    async with connected(kind, replica.address) as client:
+        leadership = await done(client.campaign("leader", "", await done(client.lease(HOUR))))
+        with pytest.raises(StoreError) as failed:
+            await done(leadership.close())
+        assert failed.value.reason == "STORE_FULL"
+        await eventually(lambda: not replies)
+
+
+@both_clients
+@on_a_loop
+async def test_a_lost_lease_ends_its_campaign_and_its_leadership(kind: Any, replica: Stage) -> None:
+    def refuse(transaction: Message) -> str:
+        replica.on_keep_alive = lambda leases: (leases, "")
+        return "GUARD"
+
+    async with connected(kind, replica.address) as client:
+        lease = await done(client.lease(HOUR))
+        leadership = await done(client.campaign("leader", "", lease))
+        replica.on_write = refuse
+        with pytest.raises(LeaseLostError):
+            await done(client.campaign("other", "", lease))
+        await eventually(leadership.lost.is_set)
+        stall(replica)
+        await done(leadership.close())
+
+
+@both_clients
+@on_a_loop
+async def test_a_campaign_ends_at_its_timeout_and_a_leadership_with_its_client(kind: Any, replica: Stage) -> None:
+    async with connected(kind, replica.address) as client:
+        lease = await done(client.lease(HOUR))
+        leadership = await done(client.campaign("leader", "", lease))
+        replica.on_write = lambda transaction: "GUARD"
+        with pytest.raises(TimeoutError, match="still holds leader"):
+            await done(client.campaign("leader", "", lease, timeout=0.05))
+        assert leadership.is_held
+    assert leadership.lost.is_set() and lease.lost.is_set()
+
+
+@pytest.mark.store
+def test_candidates_lead_one_after_the_other(client: Client) -> None:
+    def lead(_: int) -> tuple[int, int]:
+        with client.lease(HOUR) as lease, client.campaign("t/leader", "same", lease) as leadership:
+            return leadership.token, client.commit(Transaction().require_leadership(leadership).put("t/k", "")).order
+
+    with ThreadPoolExecutor(4) as candidates:
+        orders = [order for term in sorted(candidates.map(lead, range(4))) for order in term]
+    assert orders == sorted(orders)
+    assert client.get("t/leader") is None
+
+
+@pytest.mark.store
+@on_a_loop
+async def test_a_deposed_leader_among_many_is_fenced_and_leaves_its_successor_alone(client: Client) -> None:
+    async with AsyncClient(os.environ["ORDINAL_TEST_ADDRESSES"], timeout=PATIENCE) as own, own.lease(HOUR) as lease:
+        others = await asyncio.gather(*(own.campaign(f"t/shard/{n}", "", lease) for n in range(100)))
+        async with own.campaign("t/leader", "same", lease) as deposed:
+            await own.delete("t/leader")
+            successor = await own.campaign("t/leader", "same", lease)
+            with pytest.raises(RefusedError):
+                await own.commit(Transaction().require_leadership(deposed).put("t/k", ""))
+            await deposed.lost.wait()
+        assert all(each.is_held for each in (*others, successor))
+        await own.commit(Transaction().require_leadership(successor).put("t/k", ""))
