@@ -90,7 +90,7 @@ def _handler(kind: Any, request: str, serve: Any) -> Any:
 
 
 class Stage(AbstractContextManager["Stage"]):
-    """Its functions answer. Without `on_read`, reads fail. Revocations get no answer."""
+    """Its functions answer. Without `on_read`, reads fail. By default, revocations get no answer."""
 
     def __init__(self) -> None:
         # That of the state that subscribers get.
@@ -100,7 +100,11 @@ class Stage(AbstractContextManager["Stage"]):
         self.on_write: Callable[[Message], str] = lambda transaction: ""
         self.on_read: Callable[[], list[str]] | None = None
         self.on_keep_alive: Callable[[Sequence[int]], tuple[Sequence[int], str]] = lambda leases: ([], "")
+        self.on_grant: Callable[[], str] = lambda: ""
+        self.on_revoke: Callable[[], str] = lambda: "HUNG"
         self.revoked: list[int] = []
+        # Subscribers get these after the first reply.
+        self.records: list[dict[str, object]] = []
         unary, streaming = grpc.unary_unary_rpc_method_handler, grpc.stream_stream_rpc_method_handler
         services = {
             "Store": {
@@ -111,7 +115,7 @@ class Stage(AbstractContextManager["Stage"]):
                 "Subscribe": _handler(grpc.unary_stream_rpc_method_handler, "SubscribeRequest", self._subscribe),
             },
             "Lease": {
-                "Grant": _handler(unary, "LeaseGrantRequest", lambda *_: message("LeaseGrantReply")),
+                "Grant": _handler(unary, "LeaseGrantRequest", self._grant),
                 "Revoke": _handler(unary, "LeaseRevokeRequest", self._revoke),
                 "KeepAlive": _handler(unary, "KeepAliveRequest", self._keep_alive),
             },
@@ -147,6 +151,8 @@ class Stage(AbstractContextManager["Stage"]):
             yield message("SubscribeReply", state={"order": self.order, "last": True})
         else:
             yield message("SubscribeReply", progress={"order": self.order})
+        if self.records:
+            yield message("SubscribeReply", records={"records": self.records})
         while not _await_end(context, 1):
             yield message("SubscribeReply", heartbeat={})
 
@@ -160,9 +166,14 @@ class Stage(AbstractContextManager["Stage"]):
                 )
             yield reply
 
-    def _revoke(self, request: Message, context: Any) -> None:
+    def _grant(self, request: Message, context: Any) -> Message:
+        fail(context, self.on_grant())
+        return message("LeaseGrantReply")
+
+    def _revoke(self, request: Message, context: Any) -> Message:
         self.revoked.append(request.lease)
-        fail(context, "HUNG")
+        fail(context, self.on_revoke())
+        return message("LeaseRevokeReply")
 
     def _keep_alive(self, request: Message, context: Any) -> Message:
         ended, reason = self.on_keep_alive(list(request.leases))

@@ -4,6 +4,8 @@ import asyncio
 import gc
 import os
 import threading
+import time
+import weakref
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
@@ -15,14 +17,17 @@ from test_background_conformance import describe
 from ordinal.store import (
     AsyncClient,
     Client,
+    DeniedError,
     LeaseLostError,
     RefusedError,
     StoreError,
     Transaction,
     _elections,
+    _keeper,
     _renewals,
     _replicas,
 )
+from ordinal.store._runtime import Threads
 from ordinal.store._wire import Message
 
 
@@ -32,6 +37,7 @@ def replica(monkeypatch: pytest.MonkeyPatch) -> Iterator[Stage]:
     monkeypatch.setattr(_replicas, "FIRST_ATTEMPT_SECONDS", PATIENCE)
     monkeypatch.setattr(_renewals, "RENEWALS_A_TTL", 10 * HOUR)
     monkeypatch.setattr(_elections, "PAUSE_SECONDS", 0.02)
+    monkeypatch.setattr(_elections, "ANSWER_SECONDS_MIN", PATIENCE)
     with Stage() as replica:
         yield replica
 
@@ -96,38 +102,193 @@ async def test_a_short_lease_is_renewed_beside_a_long_one_while_the_token_fails_
         assert (set(renewed), short.is_held) == ({short.id}, True)
 
 
-def test_a_client_that_the_program_drops_stops_asking_for_the_members(
+@both_clients
+@on_a_loop
+async def test_closing_a_client_lets_it_revoke_a_lost_lease(
+    kind: Any, replica: Stage, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(_keeper, "CLOSE_SECONDS", PATIENCE)
+    replies = ["LOST", "LOST", ""]
+    replica.on_keep_alive, replica.on_revoke = lambda leases: (leases, ""), lambda: replies.pop(0)
+    async with connected(kind, replica.address) as client:
+        lease = await done(client.lease(HOUR))
+        await eventually(lease.lost.is_set)
+        await done(lease.close())
+    assert replica.revoked == [lease.id] * 3
+
+
+@both_clients
+@on_a_loop
+async def test_a_slow_grant_whose_repetition_is_denied_is_revoked(kind: Any, replica: Stage) -> None:
+    def grant_slowly() -> str:
+        replica.on_grant = lambda: "DENIED"
+        time.sleep(0.01)
+        return ""
+
+    replica.on_grant, replica.on_revoke = grant_slowly, lambda: ""
+    async with connected(kind, replica.address) as client:
+        with pytest.raises(DeniedError):
+            await done(client.lease(0.01))
+        await eventually(lambda: replica.revoked)
+
+
+async def cancel_background_tasks() -> None:
+    tasks = [each for each in asyncio.all_tasks() if each.get_name().startswith("ordinal-")]
+    for task in tasks:
+        task.cancel()
+    await asyncio.wait(tasks)
+
+
+async def await_renewal(replica: Stage, lease: int) -> None:
+    renewed = set[int]()
+
+    def note(leases: Sequence[int]) -> tuple[Sequence[int], str]:
+        renewed.update(leases)
+        return [], ""
+
+    replica.on_keep_alive = note
+    await eventually(lambda: lease in renewed)
+
+
+@pytest.mark.parametrize("have_begun", [False, True])
+@on_a_loop
+async def test_cancelled_tasks_lose_what_they_keep_and_start_again_with_the_next_use(
+    have_begun: bool, replica: Stage, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def note_poll() -> str:
+        polls.append(None)
+        return ""
+
+    monkeypatch.setattr(_replicas, "MEMBERS_PAUSE_SECONDS", 0.05)
+    polls = list[None]()
+    async with AsyncClient(replica.address, timeout=PATIENCE) as client:
+        lease = await client.lease(HOUR)
+        events = [lease.lost, (await client.campaign("leader", "", lease)).lost] if have_begun else [lease.lost]
+        await cancel_background_tasks()
+        assert all(each.is_set() for each in events)
+        await await_renewal(replica, (await client.lease(HOUR)).id)
+        replica.on_status = note_poll
+        await eventually(lambda: len(polls) >= 3)
+
+
+@pytest.mark.filterwarnings("ignore:coroutine .* was never awaited")
+@on_a_loop
+async def test_leases_are_renewed_after_a_thread_could_not_start(
     replica: Stage, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    start = threading.Thread.start
+
+    def start_others(thread: threading.Thread) -> None:
+        if thread.name == "ordinal-leases":
+            raise RuntimeError("can't start new thread")
+        start(thread)
+
+    with Client(replica.address, timeout=PATIENCE) as client:
+        with monkeypatch.context() as shortage, pytest.raises(RuntimeError):
+            shortage.setattr(threading.Thread, "start", start_others)
+            client.lease(HOUR)
+        await await_renewal(replica, client.lease(HOUR).id)
+
+
+def test_a_client_that_the_program_drops_ends_without_the_garbage_collector(
+    replica: Stage, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest
+) -> None:
     monkeypatch.setattr(_replicas, "MEMBERS_PAUSE_SECONDS", 0.05)
+    request.addfinalizer(gc.enable)
+    gc.disable()
     before = set(threading.enumerate())
     client = Client(replica.address, timeout=PATIENCE)
     client.delete("k")
     [following] = [each for each in set(threading.enumerate()) - before if each.name == "ordinal-members"]
+    connections = weakref.ref(client._replicas)
     del client
-    for _ in range(10 * PATIENCE):
-        gc.collect()
-        following.join(0.1)
-        if not following.is_alive():
-            return
-    pytest.fail("the thread still runs")
+    following.join(PATIENCE)
+    assert not following.is_alive() and connections() is None
+
+
+def test_a_call_whose_replica_is_left_just_before_it_is_sent_goes_to_the_new_leader(
+    replica: Stage, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    call = Threads.call
+
+    def leave_first(*arguments: Any) -> Any:
+        monkeypatch.setattr(Threads, "call", call)
+        client._replicas.leave(frozen.address, replica.address)
+        return call(*arguments)
+
+    with Stage() as frozen, Client(frozen.address, timeout=PATIENCE) as client:
+        monkeypatch.setattr(_replicas, "MEMBERS_PAUSE_SECONDS", HOUR)
+        client.delete("k")
+        frozen.on_write = lambda transaction: "MALFORMED"
+        monkeypatch.setattr(Threads, "call", leave_first)
+        assert client.delete("k").order == 7
+
+
+def delay_first_write(replica: Stage) -> tuple[list[str], threading.Event]:
+    """Returns the transactions that have arrived, and the event that lets the first one commit."""
+    sent, may_commit = list[str](), threading.Event()
+
+    def write(transaction: Message) -> str:
+        sent.append(describe(transaction))
+        if len(sent) == 1:
+            may_commit.wait(PATIENCE)
+        return ""
+
+    replica.on_write = write
+    return sent, may_commit
 
 
 @on_a_loop
 async def test_a_win_for_which_nobody_waits_is_given_back(replica: Stage) -> None:
-    sent: list[str] = []
-
-    def write(transaction: Message) -> str:
-        sent.append(describe(transaction))
-        return "HUNG" if len(sent) == 1 else ""
-
-    replica.on_write = write
+    sent, may_commit = delay_first_write(replica)
     async with AsyncClient(replica.address, timeout=PATIENCE) as client:
         campaign = asyncio.ensure_future(client.campaign("leader", "", await client.lease(HOUR)))
         await eventually(lambda: sent)
         campaign.cancel()
+        await asyncio.wait([campaign])
+        may_commit.set()
         await eventually(lambda: "delete leader" in sent[-1])
     assert campaign.cancelled()
+
+
+@both_clients
+@on_a_loop
+async def test_a_campaign_times_out_while_its_commit_hangs_and_gives_a_late_win_back(
+    kind: Any, replica: Stage, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(_elections, "ANSWER_SECONDS_MIN", 0)
+    sent, may_commit = delay_first_write(replica)
+    async with connected(kind, replica.address) as client:
+        with pytest.raises(TimeoutError, match="has not answered"):
+            await done(client.campaign("leader", "", await done(client.lease(HOUR)), timeout=0.05))
+        may_commit.set()
+        await eventually(lambda: sent and "delete leader" in sent[-1])
+
+
+@both_clients
+@on_a_loop
+async def test_a_lost_lease_ends_a_campaign_whose_commit_hangs(kind: Any, replica: Stage) -> None:
+    def hang(transaction: Message) -> str:
+        replica.on_keep_alive = lambda leases: (leases, "")
+        return "HUNG"
+
+    replica.on_write = hang
+    async with connected(kind, replica.address) as client:
+        with pytest.raises(LeaseLostError):
+            await done(client.campaign("leader", "", await done(client.lease(HOUR))))
+
+
+@both_clients
+@on_a_loop
+async def test_a_change_of_its_key_wakes_a_candidate(
+    kind: Any, replica: Stage, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(_elections, "PAUSE_SECONDS", HOUR)
+    replies = ["GUARD", ""]
+    replica.on_write = lambda transaction: replies.pop(0)
+    replica.records = [{"order": 2, "effects": [{"key": b"leader"}]}]
+    async with connected(kind, replica.address) as client:
+        assert (await done(client.campaign("leader", "", await done(client.lease(HOUR))))).token == 7
 
 
 @both_clients
@@ -166,7 +327,7 @@ async def test_a_lost_lease_ends_its_campaign_and_its_leadership(kind: Any, repl
 async def test_a_campaign_ends_at_its_timeout_and_a_leadership_with_its_client(kind: Any, replica: Stage) -> None:
     async with connected(kind, replica.address) as client:
         lease = await done(client.lease(HOUR))
-        leadership = await done(client.campaign("leader", "", lease))
+        leadership = await done(client.campaign("leader", "", lease, timeout=0))
         replica.on_write = lambda transaction: "GUARD"
         with pytest.raises(TimeoutError, match="still holds leader"):
             await done(client.campaign("leader", "", lease, timeout=0.05))

@@ -154,8 +154,9 @@ class Client(AbstractContextManager["Client"]):
         """Waits until `key` is free, and then puts `value` there under `lease`. Others can read that value.
 
         Candidates win in no particular order, and compete with those in Java and Go. It raises `LeaseLostError` if the
-        lease is lost meanwhile, and `TimeoutError` if another still leads after `timeout` seconds. After an error, the
-        client gives the key back if it has won it after all.
+        lease is lost meanwhile, and `TimeoutError` if it has not won after `timeout` seconds. The store always gets a
+        second to answer, so a timeout of 0 tries once. After an error, the client gives the key back if it has won it
+        after all.
         """
         leadership = Leadership(self._connection.elections, key, value, lease)
         finish(self._connection.elections.win(leadership, timeout))

@@ -74,6 +74,7 @@ class Connection:
                 link.close("the client is closed")
             for link in placers:
                 await link.join()
+            await self.leases.await_revocations()
             await self._sessions.close()
         finally:
             await self.replicas.close()

@@ -4,6 +4,7 @@ import math
 import threading
 import time
 from collections.abc import Callable, Iterable, Iterator
+from concurrent.futures import Future, InvalidStateError
 from contextlib import contextmanager, suppress
 
 from ._errors import DeniedError, LeaseLostError, OutcomeUnknownError, RefusedError, StoreError, UnavailableError
@@ -18,8 +19,10 @@ from ._values import Record, text_of
 from ._view import Position, Reader
 from ._wire import Message
 
-# That of a candidate's attempts, in case no change is reported, of the checks of leaderships, and of resignations.
+# The pause between checks of leaderships, between attempts to resign, and between attempts to win an unchanged key.
 PAUSE_SECONDS = 1.0
+# A campaign waits this long for an answer even after its timeout, so that a timeout of 0 can win a free key.
+ANSWER_SECONDS_MIN = 1.0
 # More leaderships take turns, so that they do not crowd out other reads.
 CHECKED_AT_ONCE_MAX = 100
 
@@ -53,8 +56,7 @@ class Elections:
         self._lock = threading.Lock()
         # The next to check is first.
         self._held: dict[BaseLeadership, None] = {}
-        self._checking = replicas.chore("leaderships", self._check_round)
-        replicas.at_close(self._lose_all)
+        self._checking = replicas.chore("leaderships", self._check_round, self._lose_all)
 
     async def win(self, leadership: BaseLeadership, timeout: float | None) -> None:
         if timeout is not None and not timeout >= 0:
@@ -63,7 +65,7 @@ class Elections:
         feed: Feed | None = None
         try:
             with self._flag_for(leadership._lease) as changed:
-                while (taken_at := await self._try(leadership)) is not None:
+                while (taken_at := await self._try(leadership, deadline)) is not None:
                     if (left := deadline - time.monotonic()) <= 0:
                         raise TimeoutError(f"another candidate still holds {text_of(key)} after {timeout} s")
                     if feed is None:
@@ -103,11 +105,45 @@ class Elections:
         finally:
             lease._term.dependants.discard(flag)
 
-    async def _try(self, leadership: BaseLeadership) -> int | None:
-        """Returns None if it has won, or else the order ID at which another candidate had the key."""
-        self._replicas.begin_use()
-        if not leadership._lease.is_held:
+    def _require_lease(self, leadership: BaseLeadership) -> None:
+        is_held = leadership._lease.is_held
+        self._replicas.begin_use()  # A closed client is the better explanation.
+        if not is_held:
             raise _lease_lost(leadership)
+
+    async def _try(self, leadership: BaseLeadership, deadline: float) -> int | None:
+        """Runs `_acquire` in the background. That outlives the wait, so that a late win is known, and is given back."""
+        outcome, left = Future[int | None](), max(deadline - time.monotonic(), ANSWER_SECONDS_MIN)
+        with self._flag_for(leadership._lease) as done:
+            self._require_lease(leadership)
+            try:
+                self.runtime.spawn("acquisition", self._deliver(leadership, outcome, done), done.set)
+                await self.runtime.wait(done, left if left < threading.TIMEOUT_MAX else None)
+            except BaseException:
+                if not outcome.cancel() and not outcome.exception() and outcome.result() is None:
+                    self._give_back(leadership)
+                raise
+        if not outcome.cancel():
+            return outcome.result()
+        self._require_lease(leadership)
+        key = text_of(leadership._rows.key)
+        if time.monotonic() < deadline:
+            raise UnavailableError(f"the program has cancelled the task that campaigns for {key}")
+        raise TimeoutError(f"the store has not answered the campaign for {key} in time")
+
+    async def _deliver(self, leadership: BaseLeadership, outcome: Future[int | None], done: Flag) -> None:
+        """The candidate cancels `outcome` when it stops waiting."""
+        try:
+            outcome.set_result(await self._acquire(leadership))
+        except Exception as error:
+            if leadership.token:
+                self._give_back(leadership)
+            with suppress(InvalidStateError):
+                outcome.set_exception(error)
+        done.set()
+
+    async def _acquire(self, leadership: BaseLeadership) -> int | None:
+        """Returns None if it has won, or else the order ID at which another candidate had the key."""
         acquisition = Transaction().require_absent(leadership._rows.key)
         for key, value in leadership._rows.values.items():
             acquisition.put(key, value, lease=leadership._lease)
@@ -123,8 +159,7 @@ class Elections:
             raise
         except BaseException as error:
             if isinstance(error, OutcomeUnknownError) or not isinstance(error, Exception):
-                self._lose(leadership)
-                self._release_later(leadership, lambda _: None)
+                self._give_back(leadership)
             if isinstance(error, OutcomeUnknownError | UnavailableError) and not leadership._lease.is_held:
                 self._replicas.begin_use()
                 raise _lease_lost(leadership) from error
@@ -149,6 +184,10 @@ class Elections:
         leadership._lease._term.dependants.discard(leadership._lost)
         with self._lock:
             self._held.pop(leadership, None)
+
+    def _give_back(self, leadership: BaseLeadership) -> None:
+        self._lose(leadership)
+        self._release_later(leadership, lambda _: None)
 
     def _lose_all(self) -> None:
         for each in self._held.copy():

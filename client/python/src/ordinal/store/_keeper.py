@@ -3,7 +3,6 @@
 import logging
 import threading
 import time
-from collections import deque
 from collections.abc import Collection
 from contextlib import suppress
 
@@ -11,6 +10,7 @@ from .._backoff import pauses
 from ._errors import WITHOUT_EFFECT, Failure, StoreError, UnavailableError
 from ._renewals import PAUSE_SECONDS_MIN, Term, next_request
 from ._replicas import Replicas
+from ._runtime import Signal
 from ._sessions import random_id
 from ._values import millis
 from ._wire import message
@@ -19,6 +19,7 @@ GRANTS_MAX = 3
 RENEWAL_SECONDS_MAX = 24.0
 # Further leases are left to expire.
 ABANDONED_MAX = 1024
+CLOSE_SECONDS = 1.0
 _LOG = logging.getLogger("ordinal.store")
 
 
@@ -29,30 +30,33 @@ class Keeper:
         self._replicas = replicas
         self._lock = threading.Lock()
         self._terms: set[Term] = set()
-        self._abandoned: deque[int] = deque(maxlen=ABANDONED_MAX)
-        self._renewing = replicas.chore("leases", self._renew)
+        self._abandoned: set[int] = set()
+        self._revoked = Signal(replicas.runtime)
+        self._renewing = replicas.chore("leases", self._renew, self._drop_all)
         # It is apart from the renewals, so that a request in flight delays no loss.
-        self._expiring = replicas.chore("lease-expiry", self._expire)
+        self._expiring = replicas.chore("lease-expiry", self._expire, self._drop_all)
         self._revoking = replicas.chore("lease-revocation", self._revoke_abandoned)
         self._backoff, self._has_warned = pauses(0.01, 0.5), False
         self._last_seconds = 0.0
-        replicas.at_close(self._drop_all)
 
     async def grant(self, ttl: float) -> Term:
         ttl_millis, term = millis(ttl), Term(random_id(), ttl, self._replicas.runtime.flag())
         request = message("LeaseGrantRequest", lease=term.id, ttl_millis=ttl_millis)
         deadline = time.monotonic() + self._replicas.timeout
         failures: list[Failure] = []
+        is_granted = False
         self._replicas.begin_use()
         try:
             # The time counts from the request. So a slow grant is repeated, which renews the lease.
             for _ in range(GRANTS_MAX):
                 term.renew(time.monotonic())
                 await self._replicas.call("Lease/Grant", request, deadline, failures)
+                is_granted = True
                 if term.held_until - time.monotonic() >= ttl / 2:
                     break
         except BaseException as error:
-            if not isinstance(error, Exception) or any(each.reason not in WITHOUT_EFFECT for each in failures):
+            may_exist = is_granted or any(each.reason not in WITHOUT_EFFECT for each in failures)
+            if may_exist or not isinstance(error, Exception):
                 self._abandon(term)
             raise
         with self._lock:
@@ -79,6 +83,12 @@ class Keeper:
                 if deadline < term.held_until:
                     raise
         self._abandon(term)
+
+    async def await_revocations(self) -> None:
+        """Gives those in the background a moment before the client closes. After that, the leases expire."""
+        if self._abandoned and not self._replicas.closed.is_set():
+            self._revoking.run_within(0)  # The program may have cancelled its task.
+            await self._revoked.wait_until(lambda: not self._abandoned, CLOSE_SECONDS)
 
     def _check(self, term: Term, now: float) -> bool:
         """Loses a lease whose time is over, and returns whether it is held. The caller holds the lock."""
@@ -165,12 +175,18 @@ class Keeper:
 
     def _abandon(self, term: Term) -> None:
         """Revokes it in the background. The store may keep a lease for seconds longer than the client trusts it."""
-        self._abandoned.append(term.id)
+        with self._lock:
+            if len(self._abandoned) < ABANDONED_MAX:
+                self._abandoned.add(term.id)
         self._revoking.run_within(0)
 
     async def _revoke_abandoned(self) -> float | None:
-        if not self._abandoned:
-            return None
+        with self._lock:
+            if (id := next(iter(self._abandoned), None)) is None:
+                return None
         with suppress(Exception):  # The lease then expires.
-            await self._revoke(self._abandoned.popleft())
+            await self._revoke(id)
+        with self._lock:
+            self._abandoned.discard(id)
+        self._revoked.notify()
         return 0

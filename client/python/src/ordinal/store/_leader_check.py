@@ -5,6 +5,7 @@ out, and a shorter timeout would abandon a leader that is merely slow.
 """
 
 import time
+import weakref
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
@@ -44,7 +45,8 @@ def _is_replaced(suspect: str, status: Message) -> bool:
 
 class LeaderCheck:
     def __init__(self, replicas: "Replicas") -> None:
-        self._replicas = replicas
+        # A cycle would keep the connections of a client that the program has dropped.
+        self._replicas: Replicas = weakref.proxy(replicas)
         self._waits: set[Wait] = set()
         self._checking = replicas.chore("leader-check", self._check)
         self._backoff = pauses(0.1, 1)
@@ -69,9 +71,9 @@ class LeaderCheck:
         if oldest is None or oldest.suspect_at > time.monotonic():
             self._backoff = pauses(0.1, 1)
             return None if oldest is None else oldest.suspect_at - time.monotonic()
-        if others := self._replicas.others_than(oldest.address):
-            self._turn += 1
-            with suppress(Exception):  # The next check asks another replica.
+        with suppress(Exception):  # The next check asks another replica.
+            if others := self._replicas.others_than(oldest.address):
+                self._turn += 1
                 status = await self._replicas.status_at(others[self._turn % len(others)], ANSWER_SECONDS)
                 if not self._is_outdated(status) and _is_replaced(oldest.address, status):
                     self._replicas.leave(oldest.address, status.leader.address)

@@ -42,7 +42,7 @@ class Lease(BaseLease, AbstractContextManager["Lease"]):
         """Revokes the lease: the store deletes its keys and releases its claims. After an error, it expires.
 
         It waits for the store only while the lease would still be held. After that, the client revokes the lease in the
-        background. So a stalled store never keeps a program from stopping its work.
+        background. So a stalled store delays it by at most the rest of the time to live.
         """
         finish(self._revoke())
 

@@ -5,12 +5,12 @@ import time
 import weakref
 from collections.abc import Callable, Sequence
 from contextlib import nullcontext, suppress
-from functools import partial
 from typing import Any
 
 import grpc
 
 from .._backoff import pauses
+from ._attempt_error import AttemptError
 from ._chore import Chore, Step
 from ._errors import DeniedError, Failure, StoreError, UnavailableError
 from ._forks import note_closed, note_connected, refuse_inherited
@@ -38,13 +38,19 @@ _OPTIONS = [
 ]
 
 
-async def _follow_members(reference: "weakref.ref[Replicas]") -> float | None:
-    """So even an idle client survives the replacement of all replicas. It ends if the program drops the client."""
-    if (replicas := reference()) is None:
-        return None
-    with suppress(Exception):  # The known addresses stay in use.
-        replicas._learn(await replicas.call("Store/Status", message("StatusRequest")))
-    return MEMBERS_PAUSE_SECONDS
+class _Members:
+    """Lets even an idle client survive the replacement of all replicas. It ends if the program drops the client."""
+
+    def __init__(self, replicas: "Replicas") -> None:
+        self._replicas = weakref.ref(replicas)
+        self.following = replicas.chore("members", self._follow)
+
+    async def _follow(self) -> float | None:
+        if (replicas := self._replicas()) is None:
+            return None
+        with suppress(Exception):  # The known addresses stay in use.
+            replicas._learn(await replicas.call("Store/Status", message("StatusRequest")))
+        return MEMBERS_PAUSE_SECONDS
 
 
 class Replicas:
@@ -70,15 +76,15 @@ class Replicas:
         self._seeds = list(seeds)
         self._known = list(seeds)
         self._turn = 0
-        self._is_used = self._has_met_members = False
+        self._has_met_members = False
         self._tls = tls
         self._token = token
         # The history that a recovered store has announced. The replicas of earlier histories then refuse this client.
         self._history = ""
         self._channels: dict[str, Any] = {}
         self._lock = threading.Lock()
-        self._closers: list[Callable[[], None]] = []
-        self._following = self.chore("members", partial(_follow_members, weakref.ref(self)))
+        self._chores: list[Chore] = []
+        self._members = _Members(self)
         self.leader_check = LeaderCheck(self)
 
     @property
@@ -88,14 +94,11 @@ class Replicas:
     def others_than(self, address: str) -> list[str]:
         return [each for each in self._known if each != address]
 
-    def chore(self, name: str, step: Step) -> Chore:
+    def chore(self, name: str, step: Step, at_end: Callable[[], None] | None = None) -> Chore:
         """Returns a chore that ends with the client."""
-        chore = Chore(self.runtime, name, step)
-        self.at_close(chore.close)
+        chore = Chore(self.runtime, name, step, at_end)
+        self._chores.append(chore)
         return chore
-
-    def at_close(self, closer: Callable[[], None]) -> None:
-        self._closers.append(closer)
 
     def begin_use(self) -> None:
         """Raises an error if the client is closed or inherited. A client that was never used survives a fork."""
@@ -103,9 +106,7 @@ class Replicas:
         with self._lock:
             self._require_open()
             note_connected(self)
-            was_used, self._is_used = self._is_used, True
-        if not was_used:
-            self._following.run_within(MEMBERS_PAUSE_SECONDS)
+        self._members.following.run_within(MEMBERS_PAUSE_SECONDS)
 
     async def call(
         self,
@@ -201,8 +202,8 @@ class Replicas:
         with self._lock:
             self.closed.set()
             channels, self._channels = self._channels, {}
-        for closer in self._closers:
-            closer()
+        for chore in self._chores:
+            chore.close()
         await self.runtime.close(channels.values())
         note_closed(self)
 
@@ -228,11 +229,12 @@ class Replicas:
         try:
             with self.leader_check.watching(address) if method in FOR_THE_LEADER else nullcontext():
                 reply, announced = await self.runtime.call(channel, method, request, seconds, headers)
-        except ValueError:
+        except ValueError as error:
             if channel is self._channels.get(address):
                 raise
             # Another thread has just closed the channel, or the client.
-            return await self._attempt(address, method, request, seconds, generation)
+            self._require_open()
+            raise AttemptError(f"the connection to {address} was closed") from error
         except grpc.RpcError as error:
             store.check_error(error)
             raise

@@ -57,7 +57,8 @@ class Runtime(ABC):
     def mutex(self) -> AbstractAsyncContextManager[None]: ...
 
     @abstractmethod
-    def spawn(self, name: str, work: Work[None]) -> None: ...
+    def spawn(self, name: str, work: Work[None], at_abort: Callable[[], None] = lambda: None) -> None:
+        """It calls `at_abort` if the work raises an error or is cancelled, even before its first step."""
 
     @abstractmethod
     def connect(self, address: str, credentials: Any, options: Options) -> Any:
@@ -166,8 +167,15 @@ class Threads(Runtime):
     def mutex(self) -> AbstractAsyncContextManager[None]:
         return _BlockingMutex()
 
-    def spawn(self, name: str, work: Work[None]) -> None:
-        threading.Thread(target=finish, args=[work], name=f"ordinal-{name}", daemon=True).start()
+    def spawn(self, name: str, work: Work[None], at_abort: Callable[[], None] = lambda: None) -> None:
+        def run() -> None:
+            try:
+                finish(work)
+            except BaseException:
+                at_abort()
+                raise
+
+        threading.Thread(target=run, name=f"ordinal-{name}", daemon=True).start()
 
     def connect(self, address: str, credentials: Any, options: Options) -> Any:
         if credentials:

@@ -4,26 +4,12 @@ from typing import Any
 
 import grpc
 
+from ._attempt_error import AttemptError
 from ._identity import StoreIdentity
 from ._runtime import Headers, StreamWithHeaders
 from ._wire import Message
 
 HEADER = "ordinal-store"
-
-
-class _OtherStoreError(grpc.RpcError):  # type: ignore[misc]
-    def __init__(self, problem: str, trailers: Headers = ()) -> None:
-        super().__init__(problem)
-        self._problem, self._trailers = problem, trailers
-
-    def code(self) -> Any:
-        return grpc.StatusCode.UNAVAILABLE
-
-    def details(self) -> str:
-        return self._problem
-
-    def trailing_metadata(self) -> Headers:
-        return self._trailers
 
 
 class StoreHeader:
@@ -41,11 +27,11 @@ class StoreHeader:
         """Raises `grpc.RpcError` if the reply with these headers is not from the client's store."""
         self.check_generation()
         if problem := self._store.heard(self._address, dict(headers).get(HEADER, "")):
-            raise _OtherStoreError(problem)
+            raise AttemptError(problem)
 
     def check_generation(self) -> None:
         if self.generation != self._store.generation:
-            raise _OtherStoreError("the store was replaced")
+            raise AttemptError("the store was replaced")
 
     def check_error(self, error: Any) -> None:
         """Raises a better error if `error` is from another store."""
@@ -56,7 +42,7 @@ class StoreHeader:
             self._store.missed(self._address)
         elif problem := self._store.heard(self._address, trailers.get(HEADER, "")):
             # Only a call that named its store was refused. Any other has another store's details.
-            raise _OtherStoreError(problem, list(trailers.items()) if self._meant else ()) from error
+            raise AttemptError(problem, list(trailers.items()) if self._meant else ()) from error
 
 
 class CheckedStream:

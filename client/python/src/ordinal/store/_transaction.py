@@ -174,7 +174,7 @@ class Writes:
         return self._require(lease_alive=_id_of(lease))
 
     def require_leadership(self, leadership: BaseLeadership) -> Self:
-        """Requires that this leadership has not ended. A later one does not do, even with the same value and lease."""
+        """Requires that this leadership has not ended, even if a later one has the same value and lease."""
         self.require_lease(leadership._lease)
         for key, value in leadership._rows.values.items():
             self.require_value(key, value)

@@ -1,7 +1,7 @@
 """Runs the client's coroutines on asyncio and grpc.aio."""
 
 import asyncio
-from collections.abc import AsyncIterator, Iterable
+from collections.abc import AsyncIterator, Callable, Iterable
 from contextlib import AbstractAsyncContextManager
 from typing import Any, TypeVar
 
@@ -97,10 +97,17 @@ class Tasks(Runtime):
     def mutex(self) -> AbstractAsyncContextManager[None]:
         return asyncio.Lock()
 
-    def spawn(self, name: str, work: Work[None]) -> None:
+    def spawn(self, name: str, work: Work[None], at_abort: Callable[[], None] = lambda: None) -> None:
+        def end(task: asyncio.Task[None]) -> None:
+            self._tasks.discard(task)
+            if task.cancelled() or task.exception():
+                at_abort()
+            if not task.cancelled():
+                task.result()  # The loop logs the error.
+
         task = asyncio.create_task(work, name=f"ordinal-{name}")
         self._tasks.add(task)
-        task.add_done_callback(self._tasks.discard)
+        task.add_done_callback(end)
 
     def connect(self, address: str, credentials: Any, options: Options) -> Any:
         channel = (
