@@ -32,7 +32,9 @@ type stage struct {
 	onWrite     func(*pb.Transaction) (reason string) // A placement has no transaction.
 	onRead      func() []string                       // Without it, reads fail.
 	onKeepAlive func(leases []uint64) (ended []uint64, reason string)
-	revoked     []uint64 // Revocations get no answer.
+	onRevoke    func() (reason string) // By default, revocations get no answer.
+	revoked     []uint64
+	records     string // Subscribers get these after the first reply.
 }
 
 func startStage(t *testing.T) *stage {
@@ -40,6 +42,7 @@ func startStage(t *testing.T) *stage {
 	s := &stage{address: listener.Addr().String(), stop: server.Stop, order: 1}
 	s.onStatus, s.onWrite = func() string { return "" }, func(*pb.Transaction) string { return "" }
 	s.onKeepAlive = func([]uint64) ([]uint64, string) { return nil, "" }
+	s.onRevoke = func() string { return hung }
 	pb.RegisterStoreServer(server, s)
 	pb.RegisterLeaseServer(server, s)
 	pb.RegisterPlacerServer(server, s)
@@ -121,6 +124,12 @@ func (s *stage) Subscribe(request *pb.SubscribeRequest, stream pb.Store_Subscrib
 	if err := stream.Send(reply); err != nil {
 		return err
 	}
+	var records string
+	if s.locked(func() { records = s.records }); records != "" {
+		if err := stream.Send(parse("records { "+records+" }", new(pb.SubscribeReply))); err != nil {
+			return err
+		}
+	}
 	return sendHeartbeats(stream)
 }
 
@@ -149,8 +158,9 @@ func (s *stage) Grant(context.Context, *pb.LeaseGrantRequest) (*pb.LeaseGrantRep
 }
 
 func (s *stage) Revoke(ctx context.Context, request *pb.LeaseRevokeRequest) (*pb.LeaseRevokeReply, error) {
-	s.locked(func() { s.revoked = append(s.revoked, request.GetLease()) })
-	return nil, fail(ctx, hung)
+	var reason string
+	s.locked(func() { s.revoked, reason = append(s.revoked, request.GetLease()), s.onRevoke() })
+	return new(pb.LeaseRevokeReply), fail(ctx, reason)
 }
 
 func (s *stage) awaitRevocation(lease *ordinal.Lease) {

@@ -39,6 +39,33 @@ func TestARevocationWaitsNoLongerThanItsLeaseLasts(t *testing.T) {
 	replica.awaitRevocation(lease)
 }
 
+func TestClosingAClientLetsItRevokeALostLease(t *testing.T) {
+	t.Parallel()
+	replica, replies := startStage(t), []string{lost, lost}
+	replica.locked(func() {
+		replica.onKeepAlive = func(ids []uint64) ([]uint64, string) { return ids, "" }
+		replica.onRevoke = func() string { return pop(&replies) }
+	})
+	client := replica.connect(t, frequentRenewals, ordinal.WithRevokeGrace(patience))
+	lease := must(client.GrantLease(t.Context(), time.Hour))
+	<-lease.Lost()
+	check(lease.Revoke(t.Context()))
+	check(client.Close())
+	replica.locked(func() { equal(t, len(replica.revoked), 3) })
+}
+
+func TestAChangeOfItsKeyWakesACandidate(t *testing.T) {
+	t.Parallel()
+	replica, replies := startStage(t), []string{"GUARD"}
+	replica.locked(func() {
+		replica.onWrite = func(*pb.Transaction) string { return pop(&replies) }
+		replica.records = "records { order: 2 effects { key: 'leader' } }"
+	})
+	client := replica.connect(t, ordinal.WithCampaignPause(24*time.Hour))
+	leadership := must(client.Campaign(t.Context(), "leader", nil, must(client.GrantLease(t.Context(), time.Hour))))
+	equal(t, leadership.Token(), 7)
+}
+
 func TestAShortLeaseIsRenewedBesideALongOne(t *testing.T) {
 	t.Parallel()
 	replica := startStage(t)

@@ -8,9 +8,6 @@ import (
 	"time"
 )
 
-// A candidate tries again after this time, in case no change of the key is reported.
-const campaignPause = time.Second
-
 // Campaign waits until the key is free, and then puts the value there under the lease. Others can read that value, such
 // as the winner's address. Candidates win in no particular order, and compete with those in Java and Python.
 //
@@ -62,7 +59,7 @@ func (l *Leadership) win(ctx context.Context) (OrderID, error) {
 		}
 		select {
 		case <-changed:
-		case <-time.After(campaignPause):
+		case <-time.After(l.client.replicas.campaignPause):
 		case <-ctx.Done():
 		}
 	}

@@ -52,6 +52,7 @@ func New(options ...Option) (*Client, error) {
 func (c *Client) Close() error {
 	c.closing.Do(func() {
 		c.closePlacers()
+		c.leases.awaitRevocations()
 		c.life.end()
 		c.sessions.close()
 		c.replicas.close()

@@ -123,7 +123,7 @@ func ExampleClient_Campaign() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	defer lease.Revoke(ctx)
+	defer lease.Revoke(context.WithoutCancel(ctx))
 	leadership, err := client.Campaign(ctx, "election/billing", []byte("host-7:9000"), lease)
 	if err != nil {
 		log.Fatal(err)
@@ -135,7 +135,7 @@ func ExampleClient_Campaign() {
 	_, err = client.Commit(ctx, &tx)
 	fmt.Println(err)
 
-	if err := leadership.Resign(ctx); err != nil {
+	if err := leadership.Resign(context.WithoutCancel(ctx)); err != nil {
 		log.Fatal(err)
 	}
 	_, err = client.Commit(ctx, &tx)

@@ -14,5 +14,13 @@ func WithOutcomeGrace(grace time.Duration) Option { return func(c *config) { c.o
 // WithMembersPause sets how often the client asks for the members.
 func WithMembersPause(pause time.Duration) Option { return func(c *config) { c.membersPause = pause } }
 
+// WithCampaignPause sets how often a candidate tries again while no change of the key is reported.
+func WithCampaignPause(pause time.Duration) Option {
+	return func(c *config) { c.campaignPause = pause }
+}
+
+// WithRevokeGrace sets how long Close waits for the revocations in the background.
+func WithRevokeGrace(grace time.Duration) Option { return func(c *config) { c.revokeGrace = grace } }
+
 // WithRenewalsPerTTL lets a test see the renewals of a lease that no busy machine loses.
 func WithRenewalsPerTTL(count int) Option { return func(c *config) { c.renewalsPerTTL = count } }

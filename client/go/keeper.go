@@ -26,9 +26,11 @@ type keeper struct {
 	woken     chan struct{}
 	abandoned chan LeaseID
 
-	mu     sync.Mutex
-	leases map[*Lease]bool
-	wakeAt time.Time
+	mu        sync.Mutex
+	leases    map[*Lease]bool
+	wakeAt    time.Time
+	unrevoked int // It counts the abandoned leases, with the one in flight.
+	revoked   signal
 }
 
 func newKeeper(replicas *replicas) *keeper {
@@ -174,9 +176,29 @@ func (k *keeper) revoke(ctx context.Context, id LeaseID) error {
 
 // abandon has a lease revoked in the background. The store may keep it for seconds longer than the client trusts it.
 func (k *keeper) abandon(id LeaseID) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
 	select {
 	case k.abandoned <- id:
+		k.unrevoked++
 	default:
+	}
+}
+
+// awaitRevocations gives those in the background a moment before the client closes. After that, the leases expire.
+func (k *keeper) awaitRevocations() {
+	for limit := time.After(k.replicas.revokeGrace); ; {
+		k.mu.Lock()
+		left, revoked := k.unrevoked, k.revoked.next()
+		k.mu.Unlock()
+		if left == 0 {
+			return
+		}
+		select {
+		case <-revoked:
+		case <-limit:
+			return
+		}
 	}
 }
 
@@ -186,6 +208,10 @@ func (k *keeper) revokeAbandoned() {
 		select {
 		case id := <-k.abandoned:
 			_ = k.revoke(ctx, id) // After an error, the lease expires.
+			k.mu.Lock()
+			k.unrevoked--
+			k.revoked.notify()
+			k.mu.Unlock()
 		case <-ctx.Done():
 			return
 		}

@@ -65,7 +65,7 @@ func (l *Lease) Lost() <-chan struct{} { return l.held.Done() }
 // Revoke ends the lease: the store deletes its rows and releases its claims. After an error, the lease expires.
 //
 // It waits for the store only while the lease would still be held. After that, it returns nil, and the client revokes
-// the lease in the background. So a stalled store never keeps a program from stopping its work.
+// the lease in the background. So a stalled store delays it by at most the rest of the time to live.
 func (l *Lease) Revoke(ctx context.Context) error {
 	if end := l.keeper.release(l); time.Now().Before(end) {
 		ctx, cancel := context.WithDeadline(ctx, end)

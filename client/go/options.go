@@ -32,6 +32,8 @@ type config struct {
 	firstSilence   time.Duration // It is the limit with which a stream begins.
 	outcomeGrace   time.Duration // It is how long a withdrawn placement waits for its answer.
 	membersPause   time.Duration
+	campaignPause  time.Duration // A candidate then tries again, in case no change of the key is reported.
+	revokeGrace    time.Duration // It is how long Close waits for the revocations in the background.
 	renewalsPerTTL int
 	allowStale     bool
 	log            *slog.Logger
@@ -82,6 +84,7 @@ func configure(options []Option) (config, error) {
 	c := config{
 		name: "go", timeout: usualTimeout, firstAttempt: 3 * time.Second, outcomeGrace: time.Second,
 		firstSilence: silenceMin, membersPause: 2 * time.Second, renewalsPerTTL: 4,
+		campaignPause: time.Second, revokeGrace: time.Second,
 	}
 	for _, apply := range options {
 		apply(&c)
