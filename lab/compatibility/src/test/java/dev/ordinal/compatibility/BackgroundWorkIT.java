@@ -75,6 +75,8 @@ class BackgroundWorkIT {
       Key mark =
           client.snapshot().scan(KeyRange.prefix("ordinal/campaign/")).toList().getFirst().key();
       List<Part> standbys = inEachLanguage(cluster, "lead");
+      // A standby that ignored the lock would now take the key, and fail the guards below.
+      letPass(client, Duration.ofSeconds(2));
       OrderId lastWrite =
           client
               .commit(first.guards(Transaction.blind()).delete(VERSION).build())
