@@ -13,7 +13,7 @@ def authorization(variables: dict[str, str]) -> str | None:
 
 def test_each_request_has_the_present_token(tmp_path: Path) -> None:
     file = tmp_path / "token"
-    variables = dict.fromkeys(["AWS_WEB_IDENTITY_TOKEN_FILE", "ORDINAL_TOKEN_FILE"], str(file))
+    variables = dict.fromkeys(["AWS_WEB_IDENTITY_TOKEN_FILE", "ORDINAL_ROLE_TOKEN_FILE"], str(file))
     managers = Managers([URL], variables)
     for token in ("first", "renewed"):
         file.write_text(token)

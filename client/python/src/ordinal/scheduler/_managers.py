@@ -57,9 +57,9 @@ def _key(variables: Mapping[str, str]) -> tuple[str, str] | None:
 
 
 def _token_file(variables: Mapping[str, str]) -> Path | None:
-    """An agent sets both variables for a task with a role. One alone names a token that is not meant for managers."""
+    """An agent sets both variables for a task with a role. A token that only AWS's names is not meant for managers."""
     name = variables.get("AWS_WEB_IDENTITY_TOKEN_FILE")
-    return Path(name) if name and name == variables.get("ORDINAL_TOKEN_FILE") else None
+    return Path(name) if name and name == variables.get("ORDINAL_ROLE_TOKEN_FILE") else None
 
 
 def _tls(variables: Mapping[str, str]) -> ssl.SSLContext:

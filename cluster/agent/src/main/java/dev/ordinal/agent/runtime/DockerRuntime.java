@@ -165,7 +165,7 @@ public final class DockerRuntime implements ContainerRuntime {
                   + " for that, run the agent as root on the machine of the engine");
       capabilities.removeIf(each -> each.name().equals(Capabilities.TASK_LIMITS));
     }
-    if (!engine.isLocal()) {
+    if (!isHere()) {
       capabilities.removeIf(each -> each.name().equals(Capabilities.TASK_ROLE));
     }
     if (!DockerSandboxes.arePossibleIn(info())) {

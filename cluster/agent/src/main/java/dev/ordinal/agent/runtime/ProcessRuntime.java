@@ -189,6 +189,7 @@ public final class ProcessRuntime implements ContainerRuntime {
   @Override
   public void sweep(Instant now) {
     folders.sweep(now);
+    roles.sweep(id -> isInUse(folder.resolve(id)));
   }
 
   private boolean isInUse(Path task) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -143,12 +144,26 @@ public final class RoleFiles {
   /** Deletes the token of the task with this ARN, whose containers have ended. */
   synchronized void release(String task) {
     received.remove(ContainerSettings.id(task));
+    delete(parent(task));
+  }
+
+  /** Deletes the tokens that no manager renews, except those of tasks whose IDs are running. */
+  synchronized void sweep(Predicate<String> isRunning) {
+    for (Path parent : PrivateFolders.subfolders(root)) {
+      String id = root.relativize(parent).toString();
+      if (!received.containsKey(id) && !isRunning.test(id)) {
+        delete(parent);
+      }
+    }
+  }
+
+  private static void delete(Path parent) {
     try {
-      if (Files.exists(parent(task))) {
-        MoreFiles.deleteRecursively(parent(task), RecursiveDeleteOption.ALLOW_INSECURE);
+      if (Files.exists(parent)) {
+        MoreFiles.deleteRecursively(parent, RecursiveDeleteOption.ALLOW_INSECURE);
       }
     } catch (IOException e) {
-      LOG.atWarn().addKeyValue("task", task).setCause(e).log("a token cannot be deleted");
+      LOG.atWarn().addKeyValue("folder", parent).setCause(e).log("a token cannot be deleted");
     }
   }
 }

@@ -1,5 +1,7 @@
 package dev.ordinal.agent.runtime;
 
+import com.google.common.net.HostAndPort;
+import com.google.common.net.InetAddresses;
 import dev.ordinal.manager.client.AwsEnvironment;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.protocol.PayloadMessage;
@@ -30,6 +32,19 @@ record RoleVariables(
   private static final String REGION = "AWS_REGION";
   private static final String DEFAULT_REGION = "AWS_DEFAULT_REGION";
 
+  /** The services of AWS that a manager serves. Calls of others, such as S3, must not go there. */
+  private static final List<String> SERVICES =
+      List.of(
+          "APPLICATION_AUTO_SCALING",
+          "BATCH",
+          "CLOUDWATCH_LOGS",
+          "EC2",
+          "ECS",
+          "SECRETS_MANAGER",
+          "SERVICEDISCOVERY",
+          "SQS",
+          "STS");
+
   /** Returns those to add to a container that has the variables {@code own}. */
   SortedMap<String, String> beside(Map<String, String> own) {
     SortedMap<String, String> added = new TreeMap<>();
@@ -41,7 +56,7 @@ record RoleVariables(
         .noneMatch(own::containsKey)) {
       addForManagers(own, added);
     }
-    if (!own.containsKey("ORDINAL_TLS_CERT")) {
+    if (!own.containsKey("ORDINAL_TLS_CERT") && !own.containsKey(StoreOptions.VARIABLE)) {
       addForStore(added);
     }
     added.keySet().removeAll(own.keySet());
@@ -51,13 +66,16 @@ record RoleVariables(
   private void addForManagers(Map<String, String> own, Map<String, String> added) {
     Realm realm = Realm.of(task.arn()).orElseThrow();
     added.put(AwsEnvironment.WEB_TOKEN_FILE, file(RoleFiles.TOKEN));
+    added.put(AwsEnvironment.ROLE_TOKEN_FILE, file(RoleFiles.TOKEN));
     added.put(
         ROLE_ARN, "arn:aws:iam::%s:role/%s".formatted(realm.account(), task.role().orElseThrow()));
     added.put("AWS_ROLE_SESSION_NAME", ContainerSettings.id(task.arn()));
     String region = own.getOrDefault(REGION, own.getOrDefault(DEFAULT_REGION, realm.region()));
     added.put(REGION, region);
     added.put(DEFAULT_REGION, region);
-    added.put(ENDPOINT, manager.toString());
+    if (!own.containsKey(ENDPOINT)) {
+      SERVICES.forEach(service -> added.put(ENDPOINT + "_" + service, manager.toString()));
+    }
     if (hasAuthorities && own.getOrDefault(ENDPOINT, manager.toString()).startsWith("https:")) {
       added.put("AWS_CA_BUNDLE", file(RoleFiles.AUTHORITIES));
     }
@@ -66,11 +84,20 @@ record RoleVariables(
   }
 
   private void addForStore(Map<String, String> added) {
-    added.put(AwsEnvironment.STORE_TOKEN_FILE, file(RoleFiles.TOKEN));
+    // A client with a token fails every call that would carry it over a network in plaintext.
+    if (hasAuthorities || store.stream().allMatch(RoleVariables::isLoopback)) {
+      added.put("ORDINAL_TOKEN_FILE", file(RoleFiles.TOKEN));
+    }
     added.put(StoreOptions.VARIABLE, String.join(",", store));
     if (hasAuthorities) {
       added.put("ORDINAL_TLS_CA", file(RoleFiles.AUTHORITIES));
     }
+  }
+
+  private static boolean isLoopback(String address) {
+    String host = HostAndPort.fromString(address).getHost();
+    return host.equals("localhost")
+        || (InetAddresses.isInetAddress(host) && InetAddresses.forString(host).isLoopbackAddress());
   }
 
   private String file(String name) {

@@ -26,7 +26,7 @@ public final class AwsEnvironment {
   public static final String SECRET_KEY = "AWS_SECRET_ACCESS_KEY";
   public static final String PROFILE = "AWS_PROFILE";
   public static final String WEB_TOKEN_FILE = "AWS_WEB_IDENTITY_TOKEN_FILE";
-  public static final String STORE_TOKEN_FILE = "ORDINAL_TOKEN_FILE";
+  public static final String ROLE_TOKEN_FILE = "ORDINAL_ROLE_TOKEN_FILE";
 
   /** The addresses of the store behind the endpoint. Verbs for that store go to the endpoint. */
   public static final String STORE = "ORDINAL_ENDPOINT_STORE";
@@ -75,10 +75,10 @@ public final class AwsEnvironment {
         .or(() -> tokenOfRole().map(Signer::ofToken));
   }
 
-  /** An agent sets both variables. One alone names a token that is not meant for managers. */
+  /** An agent sets both variables. A token that only AWS's names is not meant for managers. */
   private Optional<Path> tokenOfRole() {
     return variable(WEB_TOKEN_FILE)
-        .filter(file -> file.equals(variables.get(STORE_TOKEN_FILE)))
+        .filter(file -> file.equals(variables.get(ROLE_TOKEN_FILE)))
         .map(Path::of);
   }
 

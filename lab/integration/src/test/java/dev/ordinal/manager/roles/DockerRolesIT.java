@@ -26,7 +26,8 @@ class DockerRolesIT {
           claims = open(os.environ["AWS_WEB_IDENTITY_TOKEN_FILE"]).read().split(".")[1]
           return json.loads(base64.urlsafe_b64decode(claims + "=="))["exp"]
 
-      assert os.environ["AWS_ENDPOINT_URL"].startswith("http://127.0.0.1:")
+      for service in ("ECS", "STS"):
+          assert os.environ["AWS_ENDPOINT_URL_" + service].startswith("http://127.0.0.1:")
       first = expiry()
       ecs = boto3.client("ecs")
       print(boto3.client("sts").get_caller_identity()["Arn"])
