@@ -1,5 +1,6 @@
 package dev.ordinal.manager.agents;
 
+import com.google.common.collect.Comparators;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.protocol.PayloadMessage;
@@ -26,27 +27,33 @@ final class TokenDelivery {
   /** By the ARN of the task. */
   private final SortedMap<String, Entry> entries = new TreeMap<>();
 
-  private record Entry(RoleHolder holder, Instant issuedAt) {}
+  private record Entry(RoleHolder holder, Instant issuedAt, Duration lifetime) {}
 
   TokenDelivery(RoleTokens tokens, AgentSession.Name name) {
     this.tokens = tokens;
     this.name = name;
   }
 
-  /** Adds the first token of a task that is being sent to {@code batch}, if the task has a role. */
+  /**
+   * Adds the first token of a task that is being sent to {@code batch}, if the task has a role. A
+   * task that must stop gets it with the next renewal, because signing can fail.
+   */
   void begin(Task task, PayloadMessage.OfTask message, Instant now, Map<String, String> batch) {
-    // One that must stop before it has started may have been refused.
-    if (task.isRunning() || !task.progress().isToStop()) {
-      message
-          .role()
-          .ifPresent(role ->
-              issue(task.taskArn(), new RoleHolder(name.cluster(), task.id(), role), now, batch));
+    if (message.role().isEmpty()) {
+      return;
+    }
+    RoleHolder holder = new RoleHolder(name.cluster(), task.id(), message.role().get());
+    if (!task.progress().isToStop()) {
+      issue(task.taskArn(), holder, now, batch);
+    } else if (task.isRunning()) { // One that has not started may have been refused.
+      entries.putIfAbsent(task.taskArn(), new Entry(holder, now, Duration.ZERO));
     }
   }
 
   private void issue(String arn, RoleHolder holder, Instant now, Map<String, String> batch) {
-    batch.put(arn, tokens.issue(holder));
-    entries.put(arn, new Entry(holder, now));
+    Duration lifetime = tokens.lifetime(name.cluster());
+    batch.put(arn, tokens.issue(holder, lifetime));
+    entries.put(arn, new Entry(holder, now, lifetime));
   }
 
   /** Adds the tokens that are due to {@code batch}. */
@@ -55,9 +62,10 @@ final class TokenDelivery {
       return;
     }
     entries.values().removeIf(each -> !isHere(seen, each.holder));
-    Duration pause = tokens.lifetime(name.cluster()).dividedBy(RENEWALS_A_LIFETIME);
+    Duration setting = tokens.lifetime(name.cluster());
     new TreeMap<>(entries)
         .forEach((arn, each) -> {
+          Duration pause = Comparators.min(each.lifetime, setting).dividedBy(RENEWALS_A_LIFETIME);
           if (Duration.between(each.issuedAt, now).abs().compareTo(pause) >= 0) {
             issue(arn, each.holder, now, batch);
           }

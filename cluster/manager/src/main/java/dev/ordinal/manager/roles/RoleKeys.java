@@ -1,5 +1,6 @@
 package dev.ordinal.manager.roles;
 
+import com.google.common.collect.Iterables;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.jwk.Curve;
@@ -26,8 +27,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -46,18 +50,36 @@ public final class RoleKeys {
   /** It then stays published for the longest lifetime of a token, and as long for wrong clocks. */
   static final Duration RETENTION = ClusterLimits.TOKEN_MAX.multipliedBy(2);
 
+  /** No manager writes a row that lasts longer, unless its clock is an hour ahead. */
+  private static final Duration LIFE_MAX = ROTATION.plus(RETENTION).plusHours(1);
+
+  /**
+   * A key whose successor cannot be published signs up to this age. Its row outlasts its tokens.
+   */
+  private static final Duration OVERTIME = ROTATION.plus(ClusterLimits.TOKEN_MAX.dividedBy(2));
+
+  /** The time between two attempts to publish that successor. */
+  static final Duration RETRY_PAUSE = Duration.ofMinutes(1);
+
   /** A manager that keeps crashing leaves a key each time. The oldest then go early. */
   static final int KEYS_MAX = 500;
 
   private static final Logger LOG = LoggerFactory.getLogger(RoleKeys.class);
   private static final Pattern ID = Pattern.compile("[0-9a-f-]{36}");
   private static final int SALT_BYTES = 32;
+  private static final int DELETED_AT_ONCE = 100;
 
   private final ClusterStore store;
   private final InstantSource clock;
   private final SecureRandom entropy;
   private final Mutex lock;
   private volatile @Nullable Own own;
+
+  /** The last key that got a row. The store may not trust it yet. */
+  private volatile @Nullable Own newest;
+
+  /** When a rotation has last failed. */
+  private volatile Instant failedAt = Instant.EPOCH;
 
   /** A key of this manager. */
   record Own(ECKey key, PublishedKey published, Instant createdAt) {}
@@ -78,25 +100,44 @@ public final class RoleKeys {
     return usable().orElseGet(() -> lock.call(() -> usable().orElseGet(this::rotate)));
   }
 
-  /** A restore or an operator may have deleted the row. */
   private Optional<Own> usable() {
-    return Optional.ofNullable(own)
-        .filter(each -> Duration.between(each.createdAt, now()).abs().compareTo(ROTATION) < 0)
+    return published(own, isWithin(RETRY_PAUSE, failedAt) ? OVERTIME : ROTATION);
+  }
+
+  /** A restore or an operator may have deleted the row. */
+  private Optional<Own> published(@Nullable Own key, Duration ageMax) {
+    return Optional.ofNullable(key)
+        .filter(each -> isWithin(ageMax, each.createdAt))
         .filter(each -> store.latest().on(PublishedKey.SHELF, each.published.id()).isPresent());
   }
 
+  private boolean isWithin(Duration limit, Instant moment) {
+    return Duration.between(moment, now()).abs().compareTo(limit) < 0;
+  }
+
   private Own rotate() {
-    Own next = generate();
-    store.update(draft -> draft.put(PublishedKey.SHELF, next.published.id(), next.published));
-    Catalog _ = store.current();
-    own = next;
+    Own next;
     try {
+      next = published(newest, ROTATION).orElseGet(this::publish);
       maintain();
     } catch (OrdinalException | EcsException failure) {
+      failedAt = now();
       LOG.atWarn()
           .addKeyValue("cause", failure.getMessage())
-          .log("the store does not accept the tokens of tasks yet; a manager needs --admin ecs/");
+          .log("the store does not accept a new key for tasks yet; a manager needs --admin ecs/");
+      // Managers accept a key as soon as it has a row.
+      next =
+          published(own, OVERTIME).or(() -> published(newest, ROTATION)).orElseThrow(() -> failure);
     }
+    own = next;
+    return next;
+  }
+
+  private Own publish() {
+    Own next = generate();
+    store.update(draft -> draft.put(PublishedKey.SHELF, next.published.id(), next.published));
+    newest = next;
+    Catalog _ = store.current();
     return next;
   }
 
@@ -124,7 +165,7 @@ public final class RoleKeys {
         now);
   }
 
-  /** Returns the key with this ID, unless it has expired. */
+  /** Returns the key with this ID, if it is valid. */
   Optional<PublishedKey> find(@Nullable String id) {
     if (id == null || !ID.matcher(id).matches()) {
       return Optional.empty();
@@ -133,7 +174,16 @@ public final class RoleKeys {
         .latest()
         .on(PublishedKey.SHELF, id)
         .or(() -> store.current().on(PublishedKey.SHELF, id))
-        .filter(key -> !key.hasExpired(now()));
+        .filter(key -> isValid(id, key));
+  }
+
+  /** Whoever can write a row must not gain a key that long outlasts that right. */
+  private boolean isValid(String row, PublishedKey key) {
+    Instant now = now();
+    return row.equals(key.id())
+        && ID.matcher(row).matches()
+        && !key.hasExpired(now)
+        && key.hasExpired(now.plus(LIFE_MAX));
   }
 
   /** Returns the valid keys as a JWKS. */
@@ -147,25 +197,33 @@ public final class RoleKeys {
     return store.latest().all(PublishedKey.SHELF).size();
   }
 
+  /** Returns the readable rows, by name. */
+  private static SortedMap<String, PublishedKey> rows(Catalog seen) {
+    SortedMap<String, PublishedKey> rows = new TreeMap<>();
+    PublishedKey.SHELF.forEach(seen, (name, row) -> rows.put(name, row.value()), (_, _) -> {});
+    return rows;
+  }
+
+  /** The store's order decides which are the oldest, because a row can claim any time. */
   private List<PublishedKey> valid(Catalog seen) {
-    return seen.all(PublishedKey.SHELF).stream()
-        .filter(key -> !key.hasExpired(now()))
-        .sorted(Comparator.comparingLong(key -> -key.expiresAt().millis()))
+    return rows(seen).entrySet().stream()
+        .filter(row -> isValid(row.getKey(), row.getValue()))
+        .map(Map.Entry::getValue)
+        .sorted(Comparator.comparingLong(key -> -PublishedKey.SHELF.version(seen, key.id())))
         .limit(KEYS_MAX)
         .toList();
   }
 
   /**
-   * Deletes the expired keys, and makes the store's access rules trust exactly the others. Any
+   * Deletes the invalid keys, and makes the store's access rules trust exactly the others. Any
    * number of managers may do so at once.
    */
   public void maintain() {
     Catalog before = store.latest();
-    List<PublishedKey> kept = valid(before);
-    for (PublishedKey key : before.all(PublishedKey.SHELF)) {
-      if (!kept.contains(key)) {
-        store.update(draft -> draft.delete(PublishedKey.SHELF, key.id()));
-      }
+    SortedMap<String, PublishedKey> invalid = rows(before);
+    valid(before).forEach(key -> invalid.remove(key.id()));
+    for (List<String> names : Iterables.partition(invalid.keySet(), DELETED_AT_ONCE)) {
+      store.update(draft -> names.forEach(name -> draft.delete(PublishedKey.SHELF, name)));
     }
     AccessControl access = store.client().admin().access();
     // A row precedes its rule, so in this order no new rule seems to lack its row.

@@ -123,9 +123,8 @@ public final class RoleTokens {
   }
 
   /** Returns a new token for the file of a task. */
-  public String issue(RoleHolder holder) {
-    return sign(
-        keys.signing(), holder, TOKEN_AUDIENCE, keys.now().plus(lifetime(holder.cluster())));
+  public String issue(RoleHolder holder, Duration lifetime) {
+    return sign(keys.signing(), holder, TOKEN_AUDIENCE, keys.now().plus(lifetime));
   }
 
   /** Returns a new session, which lasts at most {@code wanted}. */

@@ -13,6 +13,7 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.client.admin.AccessControl;
 import dev.ordinal.client.admin.AccessRule;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Sandboxes;
@@ -20,6 +21,7 @@ import dev.ordinal.manager.client.AwsEnvironment;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ClusterLimits;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Sandbox;
 import dev.ordinal.manager.program.Signer;
@@ -40,6 +42,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
@@ -136,7 +139,7 @@ class TaskRolesIT {
     assertThat(variables)
         .containsEntry("AWS_ROLE_ARN", "arn:aws:iam::000000000000:role/app")
         .containsEntry("AWS_ROLE_SESSION_NAME", task)
-        .containsEntry("AWS_ENDPOINT_URL", cluster.url(0).toString())
+        .containsEntry("AWS_ENDPOINT_URL_STS", cluster.url(0).toString())
         .containsEntry("AWS_REGION", "us-east-1")
         .containsEntry("ORDINAL_TOKEN_FILE", file.toString())
         .containsKey("ORDINAL_ADDRESSES");
@@ -144,7 +147,7 @@ class TaskRolesIT {
     assertThat(
             variablesOf(run("'taskRoleArn':'app'", "{'name':'AWS_ACCESS_KEY_ID','value':'own'}")))
         .containsKey("ORDINAL_TOKEN_FILE")
-        .doesNotContainKeys("AWS_ENDPOINT_URL", "AWS_ROLE_ARN");
+        .doesNotContainKeys("AWS_ENDPOINT_URL_STS", "AWS_ROLE_ARN");
     assertThat(variablesOf(run("'cpu':'64'", "")))
         .doesNotContainKeys("ORDINAL_TOKEN_FILE", "AWS_ROLE_ARN");
     assertThatThrownBy(() -> cluster.exec(RoleCluster.key("operator"), task, "", "env"))
@@ -314,15 +317,80 @@ class TaskRolesIT {
         .toList();
   }
 
+  /** The cluster's own managers would delete a key from the future. */
+  private static Instant aRotationAgo() {
+    return Instant.now().minus(RoleKeys.ROTATION);
+  }
+
+  @Test
+  void aShortTokenIsRenewedAfterTheLifetimeWasRaised() throws Exception {
+    cluster.setLifetime(ClusterLimits.TOKEN_MIN);
+    Catalog _ = cluster.store().current();
+    Path own =
+        Path.of(variablesOf(run("'taskRoleArn':'app'", "")).getOrDefault("ORDINAL_TOKEN_FILE", ""));
+    String before = Files.readString(own);
+
+    cluster.setLifetime(ClusterLimits.TOKEN_MAX);
+
+    OneInstance.until(() -> !Files.readString(own).equals(before));
+  }
+
+  @Test
+  void aPlantedKeyThatLastsTooLongOrHasAnotherNameIsDeleted() {
+    RoleKeys keys = new RoleKeys(cluster.store(), Instant::now, new SecureRandom());
+    PublishedKey real = keys.signing().published();
+    String lasting = UUID.randomUUID().toString();
+    String misnamed = UUID.randomUUID().toString();
+    Moment late = new Moment(Instant.now().plus(Duration.ofDays(1)).toEpochMilli());
+    cluster
+        .store()
+        .update(draft -> {
+          draft.put(PublishedKey.SHELF, lasting, new PublishedKey(lasting, real.jwk(), "", late));
+          draft.put(
+              PublishedKey.SHELF,
+              misnamed,
+              new PublishedKey(real.id(), real.jwk(), "", real.expiresAt()));
+        });
+    assertThat(keys.find(lasting)).isEmpty();
+    assertThat(keys.find(misnamed)).isEmpty();
+
+    keys.maintain();
+
+    assertThat(PublishedKey.SHELF.names(cluster.store().current(), ""))
+        .contains(real.id())
+        .doesNotContain(lasting, misnamed);
+    assertThat(trustedKeys()).contains(real.id()).doesNotContain(lasting, misnamed);
+  }
+
+  @Test
+  void theOldKeySignsUntilTheStoreTrustsTheNext() {
+    AtomicReference<Instant> now = new AtomicReference<>(aRotationAgo());
+    RoleKeys keys = new RoleKeys(cluster.store(), now::get, new SecureRandom());
+    String first = keys.signing().published().id();
+    AccessControl access = cluster.admin().admin().access();
+    List<AccessRule> admin =
+        List.of(new AccessRule.Grant("manager", AccessRule.Right.ADMIN, Key.of("ecs/")));
+    var _ =
+        access.change(
+            List.of(new AccessRule.Grant("manager", AccessRule.Right.WRITE, Key.of("ecs"))), admin);
+
+    now.updateAndGet(time -> time.plus(RoleKeys.ROTATION));
+    assertThat(keys.signing().published().id()).isEqualTo(first);
+
+    var _ = access.change(admin, List.of());
+    now.updateAndGet(time -> time.plus(RoleKeys.RETRY_PAUSE));
+    assertThat(keys.signing().published().id()).isNotEqualTo(first).isIn(trustedKeys());
+  }
+
   @Test
   void aKeyRotatesAndIsWithdrawnOnceItsTokensHaveExpired() {
-    AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
+    AtomicReference<Instant> now = new AtomicReference<>(aRotationAgo());
     RoleKeys keys = new RoleKeys(cluster.store(), now::get, new SecureRandom());
     RoleTokens tokens = new RoleTokens(cluster.store(), keys, List.of());
     RoleHolder holder = new RoleHolder("default", task, "app");
     String first = keys.signing().published().id();
     now.updateAndGet(time -> time.plus(RoleKeys.ROTATION).minusSeconds(1));
-    String token = tokens.issue(holder);
+    String token = tokens.issue(holder, tokens.lifetime("default"));
 
     now.updateAndGet(time -> time.plusSeconds(1));
     String second = keys.signing().published().id();
