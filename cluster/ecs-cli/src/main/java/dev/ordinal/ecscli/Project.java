@@ -5,8 +5,10 @@ import dev.ordinal.ecscli.compose.ComposeProject;
 import dev.ordinal.ecscli.compose.ComposeTask;
 import dev.ordinal.ecscli.compose.Definition;
 import dev.ordinal.manager.json.Times;
+import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.TaskRole;
 import dev.ordinal.manager.placement.NoEffect;
 import java.io.PrintWriter;
 import java.util.List;
@@ -60,7 +62,7 @@ record Project(
     JsonNode used =
         newest.isPresent()
                 && MAPPER.treeToValue(newest.get(), Definition.class).equals(task.definition())
-            ? newest.get()
+            ? withRole(newest.get(), task.definition())
             : register(task.definition());
     String definition = TaskTable.name(used, "taskDefinitionArn");
     out.printf("Using ECS task definition TaskDefinition=%s%n", definition);
@@ -72,6 +74,28 @@ record Project(
             .map(ContainerDefinition::name)
             .toList();
     return new Registered(definition, request, essential);
+  }
+
+  /** Replaces a revision whose role has no effect, if the managers now give it one. */
+  private JsonNode withRole(JsonNode revision, Definition definition) throws InterruptedException {
+    if (!TaskRole.isValid(definition.taskRoleArn()) || hasRole(revision)) {
+      return revision;
+    }
+    JsonNode next = register(definition);
+    if (hasRole(next)) {
+      return next;
+    }
+    // It would restart the project's tasks for nothing.
+    String arn = next.path("taskDefinitionArn").asString();
+    JsonNode _ = api.call("DeregisterTaskDefinition", Map.of("taskDefinition", arn));
+    return revision;
+  }
+
+  private static boolean hasRole(JsonNode revision) {
+    return revision
+        .path("requiresAttributes")
+        .valueStream()
+        .anyMatch(each -> each.path("name").asString().equals(Capabilities.TASK_ROLE));
   }
 
   private JsonNode register(Definition definition) throws InterruptedException {

@@ -7,6 +7,9 @@ import dev.ordinal.agent.Agent;
 import dev.ordinal.agent.runtime.ProcessRuntime;
 import dev.ordinal.cloud.LocalMachine;
 import dev.ordinal.manager.Manager;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.ManagerVersion;
+import dev.ordinal.manager.catalog.Versions;
 import dev.ordinal.manager.client.AwsEnvironment;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.testing.TestManager;
@@ -99,6 +102,24 @@ class ComposeCommandsIT {
           Stream.concat(Stream.of("compose", "--file", file.toString()), Stream.of(arguments))
               .toArray(String[]::new));
     }
+  }
+
+  @Test
+  void aRevisionWhoseRoleHasNoEffectIsReplacedOnceThatHelps() throws IOException {
+    Site site = Site.of("role", "mem_limit: 8m");
+    String[] create = {"--task-role-arn", "app", "create"};
+    ManagerVersion old = ManagerVersion.at("http://old:7500", "0.9.0");
+    try (ClusterStore store = ClusterStore.connect(manager.storeAddresses(), "test")) {
+      Versions.putManager(store, old);
+      try {
+        assertThat(site.compose(create)).contains("=role:1", "has no effect");
+        assertThat(site.compose(create)).contains("=role:1", "has no effect");
+      } finally {
+        ManagerVersion _ = store.change(draft -> Versions.remove(draft, old.address()));
+      }
+    }
+    assertThat(site.compose(create)).contains("=role:3");
+    assertThat(site.compose(create)).contains("=role:3");
   }
 
   @Test

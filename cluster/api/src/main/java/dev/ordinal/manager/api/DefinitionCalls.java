@@ -124,8 +124,10 @@ record DefinitionCalls(ApiContext site) {
     List<String> warnings = new ArrayList<>(missingSources(definition));
     if (TaskRole.isNamed(definition.taskRoleArn()) && TaskRole.of(definition).isEmpty()) {
       warnings.add(
-          "The taskRoleArn has no effect. Upgrade all managers, and register"
-              + " the definition again.");
+          "The taskRoleArn has no effect. "
+              + (TaskRole.isValid(definition.taskRoleArn())
+                  ? "Upgrade all managers, and register the definition again."
+                  : "A role's name has 1 to 64 letters, digits and characters of +=,.@_-."));
     }
     return warnings;
   }

@@ -259,7 +259,8 @@ public record TaskTemplate(
         options.setup(
             "awsvpc".equals(definition.networkMode()) ? id(id + "/network", 0) : null,
             host.map(ContainerInstance::attributes).orElse(List.of()),
-            host.flatMap(each -> NoEffect.on(each, definition, options.securityGroups())),
+            host.flatMap(each ->
+                NoEffect.on(each, definition, options.securityGroups(), overrides.taskRoleArn())),
             entitlement.equals(Entitlement.ofGroup(rules.group())) ? null : entitlement,
             limits(occasion.seen()));
     return new Task(

@@ -25,13 +25,13 @@ public final class TaskRoles {
 
   /**
    * Returns the tags of a new task, with which the role in its overrides counts. The caller must
-   * check the right to use that role.
+   * check the right to use that role. An older manager would not, so beside one it has no effect.
    */
   public static List<Tag> addTo(List<Tag> tags, Task.@Nullable Overrides overrides, Catalog seen) {
-    if (overrides == null || !TaskRole.isNamed(overrides.taskRoleArn())) {
-      return tags;
-    }
-    Versions.require(seen, ClusterLevel.V0_10, "A taskRoleArn in overrides");
-    return Tags.merged(tags, List.of(TaskRole.OVERRIDDEN));
+    return overrides != null
+            && TaskRole.isValid(overrides.taskRoleArn())
+            && Versions.allow(seen, ClusterLevel.V0_10)
+        ? Tags.merged(tags, List.of(TaskRole.OVERRIDDEN))
+        : tags;
   }
 }

@@ -29,6 +29,11 @@ public final class TaskRole {
     return !Strings.isNullOrEmpty(arn);
   }
 
+  /** Whether it has a name that a role can have. Any other text has no effect. */
+  public static boolean isValid(@Nullable String arn) {
+    return NAME.matcher(Strings.nullToEmpty(arn)).matches();
+  }
+
   /** Returns the name in a role's ARN or name, or throws {@link EcsException}. */
   public static String nameIn(@Nullable String arn) {
     Matcher parts = NAME.matcher(Strings.nullToEmpty(arn));
@@ -44,7 +49,7 @@ public final class TaskRole {
 
   /** Returns the name of the role of a definition's tasks. */
   public static Optional<String> of(TaskDefinition definition) {
-    return isNamed(definition.taskRoleArn())
+    return isValid(definition.taskRoleArn())
             && definition.requiresAttributes().stream()
                 .anyMatch(each -> each.name().equals(Capabilities.TASK_ROLE))
         ? Optional.of(nameIn(definition.taskRoleArn()))
@@ -54,7 +59,7 @@ public final class TaskRole {
   /** Returns the definition with the role of the overrides, if the task's tags confirm that. */
   public static TaskDefinition apply(
       List<Tag> tags, Task.Overrides overrides, TaskDefinition definition) {
-    return isNamed(overrides.taskRoleArn()) && tags.contains(OVERRIDDEN)
+    return isValid(overrides.taskRoleArn()) && tags.contains(OVERRIDDEN)
         ? definition.withRole(overrides.taskRoleArn()).requiring(List.of(Capabilities.TASK_ROLE))
         : definition;
   }

@@ -12,6 +12,7 @@ import dev.ordinal.manager.model.TaskRole;
 import dev.ordinal.manager.network.Provided;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -32,14 +33,23 @@ public final class NoEffect {
 
   /** Their names in order, separated by commas; empty if all fields have their effect. */
   public static Optional<String> on(ContainerInstance instance, TaskDefinition definition) {
-    return on(instance, definition, List.of());
+    return on(instance, definition, List.of(), null);
   }
 
-  /** The same for a task with these security groups, which restrict nothing. */
+  /**
+   * The same for a task with these security groups, which restrict nothing.
+   *
+   * @param role the one in its overrides. If it counts, {@code definition} has it
+   */
   public static Optional<String> on(
-      ContainerInstance instance, TaskDefinition definition, List<String> securityGroups) {
+      ContainerInstance instance,
+      TaskDefinition definition,
+      List<String> securityGroups,
+      @Nullable String role) {
     NoEffect found = new NoEffect(instance);
     found.add("securityGroups", securityGroups);
+    found.add(
+        "taskRoleArn", TaskRole.isNamed(role) && !Objects.equals(role, definition.taskRoleArn()));
     found.look(definition);
     definition.containerDefinitions().forEach(each -> found.look(each, definition));
     return Optional.of(String.join(", ", found.fields)).filter(text -> !text.isEmpty());

@@ -26,7 +26,7 @@ public final class RequiredAttributes {
   public static List<Attribute> of(TaskDefinition definition) {
     RequiredAttributes required = new RequiredAttributes();
     required.addIf(definition.isAwsvpc(), Capabilities.TASK_NETWORK);
-    required.addIf(TaskRole.isNamed(definition.taskRoleArn()), Capabilities.TASK_ROLE);
+    required.addIf(TaskRole.isValid(definition.taskRoleArn()), Capabilities.TASK_ROLE);
     definition.containerDefinitions().forEach(required::add);
     definition.volumes().forEach(required::add);
     return required.names.stream().map(name -> Attribute.of(name, null)).toList();

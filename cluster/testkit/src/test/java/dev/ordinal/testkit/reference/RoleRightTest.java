@@ -7,7 +7,6 @@ import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.ManagerVersion;
 import dev.ordinal.manager.catalog.TaskRoles;
 import dev.ordinal.manager.catalog.Versions;
-import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskRole;
 import dev.ordinal.manager.placement.NoEffect;
 import dev.ordinal.testkit.InstanceSpec;
@@ -128,22 +127,38 @@ class RoleRightTest {
                     "RegisterTaskDefinition", "'family':'red-old','taskRoleArn':'app'," + CONTAINER)
                 .text())
         .contains("The taskRoleArn has no effect");
-    assertThat(use(Rights.ALL, "override").text()).contains("needs the feature level 0.10");
 
+    use(Product.member("red"), "override").accepted();
     admin.as(Product.member("red")).ecs("RunTask", "'taskDefinition':'red-old'").accepted();
     cluster.advance(Duration.ofSeconds(5));
 
-    Task task = cluster.running().getFirst();
-    assertThat(TaskRoles.of(cluster.catalog(), task)).isEmpty();
-    assertThat(NoEffect.includes(task, "taskRoleArn")).isTrue();
+    assertTwoTasksWhoseRoleHasNoEffect();
+  }
+
+  private void assertTwoTasksWhoseRoleHasNoEffect() {
+    assertThat(cluster.running())
+        .hasSize(2)
+        .allSatisfy(task -> {
+          assertThat(TaskRoles.of(cluster.catalog(), task)).isEmpty();
+          assertThat(NoEffect.includes(task, "taskRoleArn")).isTrue();
+        });
   }
 
   @Test
-  void aRoleWithoutAValidNameIsRefused() {
+  void aRoleWithoutAValidNameGivesNothingAndTheUserIsTold() {
     assertThat(
             admin
                 .ecs("RegisterTaskDefinition", "'family':'f','taskRoleArn':'a/b c'," + CONTAINER)
+                .accepted()
                 .text())
-        .contains("A role is NAME or", "a/b c");
+        .contains("The taskRoleArn has no effect", "1 to 64 letters");
+
+    admin.ecs("RunTask", "'taskDefinition':'f'").accepted();
+    admin
+        .ecs("RunTask", "'taskDefinition':'red-plain','overrides':{'taskRoleArn':'a/b c'}")
+        .accepted();
+    cluster.advance(Duration.ofSeconds(5));
+
+    assertTwoTasksWhoseRoleHasNoEffect();
   }
 }
