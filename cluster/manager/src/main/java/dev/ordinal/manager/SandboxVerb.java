@@ -122,6 +122,12 @@ final class SandboxVerb extends ShowOrChangeVerb {
   }
 
   private void warn(Catalog seen, String cluster, Sandbox sandbox) {
+    if (!Versions.allow(seen, ClusterLevel.V0_10)) {
+      err()
+          .println(
+              "An older manager ignores the sandbox, and starts the share's tasks without it."
+                  + " Upgrade or stop that manager; see 'ordinal cluster versions'.");
+    }
     List<InstanceState> instances =
         seen.instanceStates(cluster).stream()
             .filter(each -> seen.registered(cluster, each.id()).isPresent())

@@ -155,6 +155,14 @@ final class JobAdmission {
     caller.requireUse(Entitlement.OF_JOB, request.entitlement());
     DefinitionRights.requireUse(rights, definition);
     caller.requireMachine(definition, request.gang());
+    if (request.gang()
+        && ImageDefinitions.isNamedBy(request)
+        && Sandboxes.of(seen, request.cluster(), request.share()).isPresent()) {
+      throw EcsException.client(
+          "The share %s has a sandbox, which has no network for a gang."
+              + " Leave out --gang, or use another share.",
+          request.share());
+    }
     Sandboxes.check(seen, request.cluster(), request.share(), definition);
   }
 

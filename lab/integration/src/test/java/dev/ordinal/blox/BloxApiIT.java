@@ -3,6 +3,9 @@ package dev.ordinal.blox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Sandboxes;
+import dev.ordinal.manager.model.Sandbox;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
 import dev.ordinal.services.plan.Health;
@@ -73,6 +76,26 @@ class BloxApiIT {
         "RegisterTaskDefinition",
         "{'family': '%s', 'containerDefinitions': [{'name': 'a', 'image': 'b', 'memory': 9}]}"
             .formatted(family));
+  }
+
+  @Test
+  void anEnvironmentThatAsksForMoreThanTheSandboxOfDaemonsIsRefused() {
+    ecs.call("CreateCluster", "{'clusterName': 'boxed'}");
+    ecs.call(
+        "RegisterTaskDefinition",
+        """
+        {'family': 'rooted',
+         'containerDefinitions': [{'name': 'a', 'image': 'b', 'memory': 9, 'user': 'root'}]}
+        """);
+    try (ClusterStore store = ClusterStore.connect(manager.storeAddresses(), "test")) {
+      store.update(draft -> Sandboxes.put(draft, "boxed", "daemons", Sandbox.USUAL));
+    }
+    String body =
+        "{'name': 'boxed', 'instanceGroup': {'cluster': 'boxed'}, 'taskDefinition': 'rooted'}";
+
+    assertThat(client.answer("POST", "/v1/environments", body))
+        .startsWith("400 The share daemons has a sandbox")
+        .contains("user root");
   }
 
   @Test

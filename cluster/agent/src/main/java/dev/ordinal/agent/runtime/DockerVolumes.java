@@ -52,8 +52,10 @@ record DockerVolumes(PayloadMessage.OfTask task) {
             addMount(host, source, String.valueOf(mount.containerPath()))
                 .put("ReadOnly", Boolean.TRUE.equals(mount.readOnly()));
       } else {
+        // Docker would fill an empty volume from the image, even a read-only one.
+        String copy = task.sandbox().isPresent() && !LocalVolumes.isPath(source) ? ",nocopy" : "";
         host.withArrayProperty("Binds")
-            .add(source + ":" + mount.containerPath() + mode(mount.readOnly()));
+            .add(source + ":" + mount.containerPath() + mode(mount.readOnly()) + copy);
       }
     }
     for (VolumeFrom from : container.volumesFrom()) {

@@ -72,6 +72,25 @@ class ContainerShapeTest {
   }
 
   @Test
+  void inASandboxTheImageFillsNoVolume() throws Exception {
+    var task =
+        task(
+            "id",
+            """
+            {'volumes': [{'name': 'v', 'dockerVolumeConfiguration': {'scope': 'shared'}}],
+             'ordinalLaunch': {'cluster': 'default', 'launchType': 'EC2',
+               'enableExecuteCommand': false, 'sandbox': {'diskMib': 1, 'processes': 1}}}
+            """,
+            container(
+                """
+                {'mountPoints': [{'sourceVolume': 'v', 'containerPath': '/v', 'readOnly': true}]}
+                """));
+    assertThat(host(task, Optional.empty()).path("Binds").valueStream())
+        .map(JsonNode::asString)
+        .containsExactly("v:/v:ro,nocopy");
+  }
+
+  @Test
   void otherLogDriversReachDockerWithTheirOptions() throws Exception {
     String log = "{'Type': 'gelf', 'Config': {'gelf-address': 'udp://127.0.0.1:1'}}";
     var task = task("id", "{}", container("{'hostConfig': {'LogConfig': %s}}".formatted(log)));

@@ -77,19 +77,10 @@ public final class Sandboxes {
     return of(seen, cluster, share).map(each -> each.applyTo(definition)).orElse(definition);
   }
 
-  /**
-   * Returns the sandbox of a task that goes to its agent. One that has yet to start gets the
-   * share's present sandbox, even if it was placed before that.
-   */
-  public static Optional<Sandbox> toDeliver(Catalog seen, Task task) {
-    return task.isRunning() || task.progress().isToStop()
-        ? Sandbox.of(task)
-        : strictly(seen, task.clusterName(), task.entitlement().share()).or(() -> Sandbox.of(task));
-  }
-
-  /** Whether the task's share has a sandbox, and the task was placed with another or none. */
+  /** Whether the task's share has a sandbox, and the task was placed with a looser one or none. */
   public static boolean isOutside(Catalog seen, Task task) {
-    Optional<Sandbox> present = strictly(seen, task.clusterName(), task.entitlement().share());
-    return present.isPresent() && !present.equals(Sandbox.of(task));
+    return strictly(seen, task.clusterName(), task.entitlement().share())
+        .filter(present -> Sandbox.of(task).filter(own -> own.isWithin(present)).isEmpty())
+        .isPresent();
   }
 }

@@ -51,6 +51,9 @@ record TaskMessages(
       "the task needs GPUs and was placed without any; correct the scheduler that started it";
   private static final String NO_LIMITS =
       "the task was placed without the limits of its team, before its service or job had them";
+  private static final String NO_SANDBOX =
+      "the task was placed without the present sandbox of its share; start it again,"
+          + " and upgrade its scheduler if this repeats";
 
   /**
    * The message for {@code task}. A task that lacks a secret to start, its definition, or a part of
@@ -78,7 +81,7 @@ record TaskMessages(
       fail(task, NO_LIMITS, now -> !now.isRunning());
       return Optional.empty();
     }
-    Optional<Sandbox> sandbox = Sandboxes.toDeliver(catalog, task);
+    Optional<Sandbox> sandbox = Sandbox.of(task);
     Optional<String> objection =
         isToStart ? objection(task, definition, sandbox) : Optional.empty();
     if (objection.isPresent()) {
@@ -107,10 +110,14 @@ record TaskMessages(
 
   /**
    * Every task passes here, whoever has placed it and whenever. An agent without a capability would
-   * ignore what needs it.
+   * ignore what needs it. A task cannot move into a newer sandbox, because an earlier connection
+   * may have delivered it.
    */
   private Optional<String> objection(
       Task task, TaskDefinition definition, Optional<Sandbox> sandbox) {
+    if (Sandboxes.isOutside(catalog, task)) {
+      return Optional.of(NO_SANDBOX);
+    }
     ContainerInstance instance =
         catalog.instance(task.clusterName(), task.instanceId()).orElseThrow();
     Optional<String> lack =

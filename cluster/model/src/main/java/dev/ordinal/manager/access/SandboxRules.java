@@ -51,6 +51,10 @@ public final class SandboxRules {
     // The code could print the token for somebody who has a network.
     addIf("taskRoleArn", TaskRole.of(definition).isPresent());
     addIf("ephemeralStorage", definition.ephemeralStorage() != null);
+    for (TaskDefinition.Volume volume : definition.volumes()) {
+      var docker = volume.dockerVolumeConfiguration();
+      addIf("autoprovision", docker != null && Boolean.TRUE.equals(docker.autoprovision()));
+    }
     for (ContainerDefinition container : definition.containerDefinitions()) {
       checkUser(container);
       checkNetwork(container);

@@ -3,6 +3,7 @@ package dev.ordinal.manager.model;
 import dev.ordinal.common.Internal;
 import dev.ordinal.scheduler.chain.Need;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -42,7 +43,7 @@ public record Sandbox(int diskMib, int processes, @Nullable String runtime) {
     return RUNTIME.matcher(name).matches();
   }
 
-  /** Returns the sandbox that a task was placed for. */
+  /** Returns the sandbox that a task was placed for. Its agent gets no other. */
   public static Optional<Sandbox> of(Task task) {
     return task.setup().attributes().stream()
         .filter(each -> each.name().equals(ATTRIBUTE))
@@ -51,6 +52,13 @@ public record Sandbox(int diskMib, int processes, @Nullable String runtime) {
             new Sandbox(
                 Integer.parseInt(parts.group(1)), Integer.parseInt(parts.group(2)), parts.group(3)))
         .findFirst();
+  }
+
+  /** Whether it gives a task no more than {@code other} does. */
+  public boolean isWithin(Sandbox other) {
+    return diskMib <= other.diskMib
+        && processes <= other.processes
+        && Objects.equals(runtime, other.runtime);
   }
 
   public String text() {

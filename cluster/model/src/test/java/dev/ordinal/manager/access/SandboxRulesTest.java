@@ -71,6 +71,7 @@ class SandboxRulesTest {
           'ipcMode':'host' | ipcMode host
           'ephemeralStorage':{'sizeInGiB':21} | ephemeralStorage
           'volumes':[{'name':'v','host':{'sourcePath':'/'}}] | host.sourcePath
+          'volumes':[{'name':'v','dockerVolumeConfiguration':{'autoprovision':true}}] | autoprov
           """)
   void aTaskThatAsksForMoreIsRefusedByTheField(String field, String reason) {
     assertThat(objection(field + ",", "").orElseThrow()).contains(reason);

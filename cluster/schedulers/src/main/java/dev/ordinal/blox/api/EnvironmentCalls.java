@@ -4,7 +4,9 @@ import dev.ordinal.blox.model.DaemonDeployment;
 import dev.ordinal.blox.model.Environment;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Sandboxes;
 import dev.ordinal.manager.model.Cluster;
+import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.TaskDefinition;
 import java.util.List;
 import java.util.Locale;
@@ -72,11 +74,12 @@ record EnvironmentCalls(ApiContext site) {
     String token = newToken();
     return DescribedEnvironment.of(
         site.change(draft -> {
+          Cluster home = activeCluster(draft, cluster);
           Environment environment =
               new Environment(
                   name,
-                  activeCluster(draft, cluster).clusterArn(),
-                  activeDefinition(draft, definition).taskDefinitionArn(),
+                  home.clusterArn(),
+                  usableDefinition(draft, home.clusterName(), definition),
                   token,
                   List.of());
           if (draft.on(Environment.SHELF, name).isPresent()) {
@@ -109,7 +112,8 @@ record EnvironmentCalls(ApiContext site) {
     return cluster;
   }
 
-  private static TaskDefinition activeDefinition(Catalog catalog, String text) {
+  /** Returns its ARN. */
+  private static String usableDefinition(Catalog catalog, String cluster, String text) {
     TaskDefinition definition =
         catalog
             .definition(text)
@@ -117,7 +121,8 @@ record EnvironmentCalls(ApiContext site) {
     if (!definition.isActive()) {
       throw ApiException.notFound("TaskDefinition is inactive: %s", text);
     }
-    return definition;
+    Sandboxes.check(catalog, cluster, Entitlement.OF_DAEMON.share(), definition);
+    return definition.taskDefinitionArn();
   }
 
   Listing<DescribedEnvironment> list(Call call) {
@@ -149,7 +154,7 @@ record EnvironmentCalls(ApiContext site) {
         change(
             name,
             (present, seen) ->
-                present.with(activeDefinition(seen, definition).taskDefinitionArn(), token)));
+                present.with(usableDefinition(seen, present.clusterName(), definition), token)));
   }
 
   private Environment change(String name, BiFunction<Environment, Catalog, Environment> change) {

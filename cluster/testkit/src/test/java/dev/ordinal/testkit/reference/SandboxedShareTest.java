@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.catalog.Launch;
+import dev.ordinal.manager.catalog.ManagerVersion;
+import dev.ordinal.manager.catalog.Versions;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Sandbox;
@@ -178,33 +180,78 @@ class SandboxedShareTest {
     assertThat(cluster.tasks()).map(Task::instanceId).containsExactly(able.id());
   }
 
-  @Test
-  void aTaskThatASchedulerPutsOnAnOldInstanceIsNotSentThere() {
-    SimulatedInstance old = addOldInstance();
-    turnOn("");
+  private Launch planOn(SimulatedInstance instance) {
     TaskDefinition definition = cluster.catalog().definition("plain").orElseThrow();
-    TaskTemplate template =
-        TaskTemplate.of(
-            cluster.name(), definition, PlacementRules.of("scheduler:exams", definition), null);
-
-    Launch launch =
-        template.launch(
+    return TaskTemplate.of(
+            cluster.name(), definition, PlacementRules.of("scheduler:exams", definition), null)
+        .launch(
             "t",
-            List.of(old.id()),
+            List.of(instance.id()),
             Needs.of(definition),
             new TaskTemplate.Occasion(
                 cluster.catalog(),
                 cluster.catalog().arnFormat(cluster.realm()),
                 new Moment(cluster.now().toEpochMilli())));
+  }
+
+  private Task commit(Launch launch) {
     assertThat(cluster.store().launch(cluster.catalog(), List.of(launch), false)).isTrue();
     cluster.advance(Duration.ofSeconds(5));
+    return cluster.tasks().getFirst();
+  }
 
-    assertThat(cluster.tasks())
-        .singleElement()
-        .satisfies(task -> {
-          assertThat(task.progress().startedAt()).isNull();
-          assertThat(task.progress().stoppedReason()).contains("lacks " + Capabilities.SANDBOX);
-        });
+  @Test
+  void aTaskThatASchedulerPutsOnAnOldInstanceIsNotSentThere() {
+    SimulatedInstance old = addOldInstance();
+    turnOn("");
+
+    Task task = commit(planOn(old));
+
+    assertThat(task.progress().startedAt()).isNull();
+    assertThat(task.progress().stoppedReason()).contains("lacks " + Capabilities.SANDBOX);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"off", "on --disk 129", "on --processes 257"})
+  void aTaskThatWasPlacedWithALooserSandboxNeverStarts(String before) {
+    product.verb("cluster sandbox exams " + before).accepted();
+    Launch launch = planOn(addInstance());
+    turnOn(" --disk 128 --processes 256");
+
+    Task task = commit(launch);
+
+    assertThat(task.progress().startedAt()).isNull();
+    assertThat(task.progress().stoppedReason()).contains("without the present sandbox");
+  }
+
+  @Test
+  void aTaskThatWasPlacedWithAStricterSandboxRunsInThat() {
+    turnOn("");
+    Launch launch = planOn(addInstance());
+    turnOn(" --disk 1g");
+
+    Task task = commit(launch);
+
+    assertThat(task.isRunning()).isTrue();
+    assertThat(Sandbox.of(task)).contains(Sandbox.USUAL);
+  }
+
+  @Test
+  void aGangOfAnImageIsRefusedByItsOption() {
+    turnOn("");
+
+    assertThat(product.verb("batch submit j --image i --count 2 --gang --share exams").text())
+        .contains("Leave out --gang");
+  }
+
+  @Test
+  void anOlderManagerThatReturnsIsReported() {
+    turnOn("");
+    assertThat(product.verb("cluster sandbox exams").text()).doesNotContain("older manager");
+
+    Versions.putManager(cluster.store(), ManagerVersion.at("http://old:7500", "0.9.0"));
+
+    assertThat(product.verb("cluster sandbox exams").text()).contains("older manager ignores");
   }
 
   @Test
