@@ -88,13 +88,13 @@ class BloxApiIT {
          'containerDefinitions': [{'name': 'a', 'image': 'b', 'memory': 9, 'user': 'root'}]}
         """);
     try (ClusterStore store = ClusterStore.connect(manager.storeAddresses(), "test")) {
-      store.update(draft -> Sandboxes.put(draft, "boxed", "daemons", Sandbox.USUAL));
+      store.update(draft -> Sandboxes.put(draft, "boxed", "default", Sandbox.USUAL));
     }
     String body =
         "{'name': 'boxed', 'instanceGroup': {'cluster': 'boxed'}, 'taskDefinition': 'rooted'}";
 
     assertThat(client.answer("POST", "/v1/environments", body))
-        .startsWith("400 The share daemons has a sandbox")
+        .startsWith("400 The share default has a sandbox")
         .contains("user root");
   }
 
