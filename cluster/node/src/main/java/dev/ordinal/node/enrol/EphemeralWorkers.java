@@ -5,11 +5,15 @@ import dev.ordinal.manager.attempt.Absences;
 import dev.ordinal.manager.attempt.Overruns;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.VolumeHomes;
+import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.registry.Machine;
 import dev.ordinal.node.registry.Machines;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -25,6 +29,9 @@ final class EphemeralWorkers {
    * After a longer gap, the agents may have been away only because this server or the store was.
    */
   private static final Duration GAP_MAX = Duration.ofSeconds(20);
+
+  /** After a restore, workers stay away until the operator has told them the new address. */
+  private static final Duration RESTORE_GRACE = Duration.ofHours(1);
 
   private final ServerAccess server;
   private final ClusterStore store;
@@ -44,7 +51,7 @@ final class EphemeralWorkers {
         machines.get().map(Machines::all).orElse(List.of()).stream()
             .filter(each -> each.ephemeral().isPresent())
             .toList();
-    if (workers.isEmpty()) {
+    if (workers.isEmpty() || isInGrace(server.folder(), server.history(), Instant.now())) {
       return PAUSE;
     }
     Catalog seen = store.current();
@@ -72,16 +79,31 @@ final class EphemeralWorkers {
     return PAUSE;
   }
 
+  static boolean isInGrace(NodeFolder folder, UUID history, Instant now) {
+    return folder
+        .restoredAt(history)
+        .filter(at -> now.isBefore(at.plus(RESTORE_GRACE)))
+        .isPresent();
+  }
+
   private static boolean isAway(Catalog seen, Machine worker) {
     return Instances.of(seen, worker).filter(Instances.Instance::connected).isEmpty();
   }
 
-  /** A task with a lost-after must never run twice. Managers give it up when that is safe. */
   private static boolean mayGo(Catalog seen, Machine worker) {
     return isAway(seen, worker)
         && Instances.of(seen, worker).stream()
-            .flatMap(instance -> seen.tasksOn(instance.cluster(), instance.id()).stream())
-            .allMatch(task -> Overruns.patienceMillis(task.value()) == Overruns.NEVER);
+            .noneMatch(instance -> mustStay(seen, instance.cluster(), instance.id()));
+  }
+
+  /**
+   * The data of a service stays until it is released. A task with a lost-after must never run
+   * twice, so it stays until managers give it up.
+   */
+  static boolean mustStay(Catalog seen, String cluster, String instance) {
+    return VolumeHomes.instances(seen, cluster).contains(instance)
+        || seen.tasksOn(cluster, instance).stream()
+            .anyMatch(task -> Overruns.patienceMillis(task.value()) != Overruns.NEVER);
   }
 
   private static long elapsedMillis() {

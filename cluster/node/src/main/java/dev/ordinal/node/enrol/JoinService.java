@@ -127,7 +127,10 @@ final class JoinService {
       Optional<PoolMachine> ordered =
           server.tokens().poolMachine(token, request.role(), request.name(), Instant.now());
       if (ordered.isPresent()) {
-        return new Ticket(ordered.get().cluster(), Optional.of(Machine.EPHEMERAL), true);
+        return new Ticket(
+            ordered.get().cluster(),
+            Optional.of(Duration.ofMinutes(Machine.EPHEMERAL_MINUTES)),
+            true);
       }
       Tokens.Entry entry = server.tokens().check(token, request.role(), Instant.now());
       return new Ticket(entry.cluster(), entry.ephemeral(), false);

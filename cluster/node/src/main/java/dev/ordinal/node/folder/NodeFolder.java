@@ -227,6 +227,13 @@ public record NodeFolder(Path dir) {
     return ifPresent(restoredFile()).filter(text -> text.startsWith(history + "\n")).isPresent();
   }
 
+  /** When that restore has ended, if there was one. */
+  public Optional<Instant> restoredAt(UUID history) {
+    return hasRestored(history)
+        ? Optional.of(Instant.ofEpochMilli(restoredFile().toFile().lastModified()))
+        : Optional.empty();
+  }
+
   /** The backup and the moment that this folder was restored from. */
   public Optional<String> restoredFrom() {
     return ifPresent(restoredFile()).map(text -> text.substring(text.indexOf('\n') + 1));

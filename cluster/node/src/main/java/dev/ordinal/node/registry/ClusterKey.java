@@ -92,10 +92,7 @@ public final class ClusterKey {
   }
 
   JoinToken newToken(Role role, Instant expiry, String pin) {
-    return token(role, HexFormat.of().toHexDigits(RANDOM.nextInt()), expiry, pin);
-  }
-
-  JoinToken token(Role role, String id, Instant expiry, String pin) {
+    String id = HexFormat.of().toHexDigits(RANDOM.nextInt());
     return new JoinToken(role, id, expiry, pin, derive("token", role, id, expiry.getEpochSecond()));
   }
 
@@ -103,6 +100,20 @@ public final class ClusterKey {
     return accepts(
         token.secret(),
         key -> key.derive("token", token.role(), token.id(), token.expiry().getEpochSecond()));
+  }
+
+  /** Returns a token that is valid only for the machine of a pool that has this name. */
+  JoinToken poolToken(String name, String id, Instant expiry, String pin) {
+    return new JoinToken(Role.WORKER, id, expiry, pin, poolSecret(name, Role.WORKER, id, expiry));
+  }
+
+  boolean hasMadeFor(String name, JoinToken token) {
+    return accepts(
+        token.secret(), key -> key.poolSecret(name, token.role(), token.id(), token.expiry()));
+  }
+
+  private String poolSecret(String name, Role role, String id, Instant expiry) {
+    return derive("pool-token", name, role, id, expiry.getEpochSecond());
   }
 
   /** The secret of the access key {@link MachineIdentity#AGENT}. */

@@ -26,7 +26,7 @@ public record Machine(
     boolean joining,
     Optional<Duration> ephemeral) {
   /** The usual time of {@link #ephemeral}. It outlasts a reboot, and the loss of a server. */
-  public static final Duration EPHEMERAL = Duration.ofMinutes(5);
+  public static final int EPHEMERAL_MINUTES = 5;
 
   public static String idOf(String machineKey) {
     return Hashing.sha256().hashString(machineKey.strip(), StandardCharsets.UTF_8).toString();

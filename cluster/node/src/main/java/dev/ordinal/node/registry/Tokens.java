@@ -2,6 +2,7 @@ package dev.ordinal.node.registry;
 
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.ReadView;
+import dev.ordinal.client.Snapshot;
 import dev.ordinal.manager.capacity.PoolMachine;
 import dev.ordinal.manager.catalog.MachinePoolRows;
 import dev.ordinal.manager.catalog.SnapshotCatalog;
@@ -142,7 +143,13 @@ public record Tokens(OrdinalClient client, ClusterKey key) {
    * @throws EcsException with the cause, if it admits no machine in this {@code role}
    */
   public Entry check(JoinToken token, Role role, Instant now) {
-    checkText(token, role, now);
+    if (!key.hasMade(token)) {
+      throw refusal(
+          token,
+          "is wrong: this cluster did not make it, it was altered, or it is for another machine",
+          role);
+    }
+    checkTerms(token, role, now);
     return find(client.snapshot(), token.id())
         .orElseThrow(() -> refusal(token, "was revoked", role));
   }
@@ -152,24 +159,36 @@ public record Tokens(OrdinalClient client, ClusterKey key) {
    * the place of its row.
    */
   public JoinToken createFor(PoolMachine machine, String pin, Instant now) {
-    return key.token(
-        Role.WORKER, machine.id(), now.plus(POOL_TOKEN_LIFE).truncatedTo(ChronoUnit.SECONDS), pin);
+    return key.poolToken(
+        machine.name(),
+        machine.id(),
+        now.plus(POOL_TOKEN_LIFE).truncatedTo(ChronoUnit.SECONDS),
+        pin);
   }
 
   /**
    * Returns the machine of this name, if the token was made for it. It throws as {@link #check}.
+   * Once that machine has connected, only a repeat of its join passes, which {@link Machines#add}
+   * tells by its key.
    */
   public Optional<PoolMachine> poolMachine(JoinToken token, Role role, String name, Instant now) {
-    checkText(token, role, now);
-    return new SnapshotCatalog(client.snapshot())
-        .on(MachinePoolRows.MACHINES, name)
-        .filter(machine -> role == Role.WORKER && machine.id().equals(token.id()));
+    if (!key.hasMadeFor(name, token)) {
+      return Optional.empty();
+    }
+    checkTerms(token, role, now);
+    Snapshot view = client.snapshot();
+    PoolMachine machine =
+        new SnapshotCatalog(view)
+            .on(MachinePoolRows.MACHINES, name)
+            .orElseThrow(() -> refusal(token, "is for a machine that its pool has deleted", role));
+    if (machine.instance() != null && Machines.named(view, name).isEmpty()) {
+      throw refusal(token, "is used up", role);
+    }
+    return Optional.of(machine);
   }
 
-  private void checkText(JoinToken token, Role role, Instant now) {
-    if (!key.hasMade(token)) {
-      throw refusal(token, "is wrong: this cluster did not make it, or it was altered", role);
-    } else if (!now.isBefore(token.expiry())) {
+  private static void checkTerms(JoinToken token, Role role, Instant now) {
+    if (!now.isBefore(token.expiry())) {
       throw refusal(token, "expired at " + token.expiry(), role);
     } else if (token.role() != role) {
       throw refusal(token, "is for a %s, and makes no %s".formatted(token.role(), role), role);

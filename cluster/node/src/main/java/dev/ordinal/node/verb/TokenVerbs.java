@@ -5,6 +5,7 @@ import dev.ordinal.node.enrol.ServerAccess;
 import dev.ordinal.node.folder.NodeDirOption;
 import dev.ordinal.node.folder.Role;
 import dev.ordinal.node.registry.JoinToken;
+import dev.ordinal.node.registry.Machine;
 import dev.ordinal.node.registry.Tokens;
 import dev.ordinal.terminal.Durations;
 import dev.ordinal.terminal.Grammar;
@@ -52,6 +53,8 @@ public final class TokenVerbs {
 
   /** What a new token allows: a picocli mixin. */
   static final class TermOptions {
+    private static final String ABSENCE = Machine.EPHEMERAL_MINUTES + "m";
+
     @Option(
         names = "--role",
         paramLabel = "server|worker",
@@ -84,10 +87,13 @@ public final class TokenVerbs {
     @Option(
         names = "--ephemeral",
         arity = "0..1",
-        fallbackValue = "5m",
+        fallbackValue = ABSENCE,
         paramLabel = "TIME",
         converter = Grammar.TimeWithUnit.class,
-        description = "Remove each of its workers once that has been away for TIME, by default 5m.")
+        description =
+            "Remove each of its workers once that has been away for TIME, by default "
+                + ABSENCE
+                + ".")
     private @Nullable Duration absence;
 
     private Optional<Duration> ephemeral() {

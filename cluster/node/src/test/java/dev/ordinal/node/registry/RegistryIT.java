@@ -354,29 +354,59 @@ class RegistryIT {
     assertThat(Administrators.isOf("a", present)).isFalse();
   }
 
-  @Test
-  void theTokenOfAPoolAdmitsOnlyItsMachineAndEndsWithTheRecord() {
-    Tokens tokens = new Tokens(client, newKey());
+  private PoolMachine record(PoolMachine machine) {
+    Rows.update(
+        client,
+        view -> view.put(MachinePoolRows.MACHINES.key(machine.name()), Documents.write(machine)));
+    return machine;
+  }
+
+  private static PoolMachine booting(int id) {
     MachinePool pool =
         new MachinePool(
             "Spot_1", "shop", 0, 2, new MachinePool.Size(1, 1, 0, true, new TreeMap<>()), 60, 60);
-    PoolMachine own = PoolMachine.booting(pool, 1, new Moment(0));
-    PoolMachine other = PoolMachine.booting(pool, 2, new Moment(0));
-    Rows.update(
-        client,
-        view ->
-            List.of(own, other)
-                .forEach(each ->
-                    view.put(MachinePoolRows.MACHINES.key(each.name()), Documents.write(each))));
+    return PoolMachine.booting(pool, id, new Moment(0));
+  }
+
+  @Test
+  void theTokenOfAPoolAdmitsOnlyItsMachineAndEndsWithTheRecord() {
+    Tokens tokens = new Tokens(client, newKey());
+    PoolMachine own = record(booting(1));
+    PoolMachine other = record(booting(2));
     JoinToken token = tokens.createFor(own, PIN, NOW);
 
     assertThat(tokens.poolMachine(token, Role.WORKER, "spot-1-00000001", NOW)).contains(own);
     assertThat(tokens.poolMachine(token, Role.WORKER, other.name(), NOW)).isEmpty();
-    assertThatThrownBy(() -> tokens.check(token, Role.WORKER, NOW)).hasMessageContaining("revoked");
+    assertThatThrownBy(() -> tokens.check(token, Role.WORKER, NOW))
+        .hasMessageContaining("for another machine");
     assertThatThrownBy(() -> tokens.poolMachine(token, Role.SERVER, own.name(), NOW))
         .hasMessageContaining("makes no server");
 
     Rows.update(client, view -> view.deleteRange(MachinePoolRows.MACHINES.range()));
-    assertThat(tokens.poolMachine(token, Role.WORKER, own.name(), NOW)).isEmpty();
+    assertThatThrownBy(() -> tokens.poolMachine(token, Role.WORKER, own.name(), NOW))
+        .hasMessageContaining("its pool has deleted");
+  }
+
+  @Test
+  void theTokenOfAMachineThatHasConnectedOnlyRepeatsItsJoin() {
+    Tokens tokens = new Tokens(client, newKey());
+    PoolMachine own = record(booting(3).joined("instance", new Moment(0)));
+    JoinToken token = tokens.createFor(own, PIN, NOW);
+    Machine worker = machines.add(server(own.name(), "key", "10.0.0.1"));
+    assertThat(tokens.poolMachine(token, Role.WORKER, own.name(), NOW)).contains(own);
+
+    machines.remove(worker, NOW);
+    assertThatThrownBy(() -> tokens.poolMachine(token, Role.WORKER, own.name(), NOW))
+        .hasMessageContaining("is used up");
+  }
+
+  @Test
+  void aForgedMachineOfAPoolRevivesNoRevokedToken() {
+    Tokens tokens = new Tokens(client, newKey());
+    JoinToken token = tokens.create(TERMS, PIN, NOW);
+    tokens.revoke(token.id());
+    PoolMachine forged = record(booting(Integer.parseUnsignedInt(token.id(), 16)));
+
+    assertThat(tokens.poolMachine(token, Role.WORKER, forged.name(), NOW)).isEmpty();
   }
 }
