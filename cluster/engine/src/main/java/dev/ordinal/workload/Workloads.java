@@ -3,9 +3,8 @@ package dev.ordinal.workload;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.Draft;
-import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.InstanceState;
-import dev.ordinal.manager.catalog.ProviderRows;
+import dev.ordinal.manager.catalog.ServiceProviders;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.VolumeHomes;
 import dev.ordinal.manager.model.Confinement;
@@ -119,10 +118,11 @@ public final class Workloads {
               .filter(service -> service.isOfNewest(task))
               .filter(service -> VolumeHomes.binding(seen, service).isEmpty())
               .map(service ->
-                  ProviderRows.restrict(
+                  ServiceProviders.rules(
                       seen,
-                      ServiceDemand.of(service, definition)
-                          .rulesWith(FeatureRows.of(seen, service, task.startedBy())),
+                      service,
+                      ServiceDemand.of(service, definition),
+                      task.startedBy(),
                       Stream.ofNullable(task.setup().capacityProviderName()).toList()));
       case GANG, DAEMON -> Optional.empty();
     };

@@ -192,6 +192,11 @@ public final class JobDiagnosis implements JobWaits {
 
   /** Returns why a job would not fit its cluster even if nothing else ran, and pools grew. */
   public static Optional<String> whyItNeverFits(Catalog seen, JobState state) {
+    return whyItNeverFits(seen, state, new PoolFindings(seen, state.job().request().cluster()));
+  }
+
+  /** The same with the findings that the jobs of its cluster share. */
+  public static Optional<String> whyItNeverFits(Catalog seen, JobState state, PoolFindings pools) {
     JobRequest request = state.job().request();
     return new JobResolver()
         .resolve(seen, state)
@@ -202,7 +207,7 @@ public final class JobDiagnosis implements JobWaits {
                 it.need(),
                 it.task().rules(),
                 request.gang() ? request.count() : 1))
-        .filter(_ -> !new PoolFindings(seen, request.cluster()).isHelped(state.job().group()))
+        .filter(_ -> !pools.isHelped(state.job().group()))
         .map(WaitWords::line);
   }
 }

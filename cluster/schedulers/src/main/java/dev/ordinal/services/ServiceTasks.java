@@ -11,8 +11,6 @@ import dev.ordinal.engine.work.Where;
 import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.catalog.FeatureRows;
-import dev.ordinal.manager.catalog.ProviderRows;
 import dev.ordinal.manager.catalog.ServiceProviders;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.model.CapacityProviderStrategy;
@@ -261,11 +259,8 @@ public record ServiceTasks(Engine engine, InstantSource clock, ServicePreemption
     return TaskTemplate.of(
             service.clusterName(),
             definition,
-            ProviderRows.restrict(
-                seen,
-                ServiceDemand.of(service, definition)
-                    .rulesWith(FeatureRows.of(seen, service, deployment)),
-                providers),
+            ServiceProviders.rules(
+                seen, service, ServiceDemand.of(service, definition), deployment, providers),
             deployment)
         .with(options)
         .with(ServiceRecords.entitlement(seen, service))

@@ -2,6 +2,7 @@ package dev.ordinal.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.manager.catalog.ProviderRows;
 import dev.ordinal.manager.catalog.WaitRecords;
 import dev.ordinal.manager.model.CapacityProvider;
 import dev.ordinal.manager.testing.SimulatedEcs;
@@ -153,5 +154,67 @@ class CapacityProvidersTest {
     SimulatedInstance more = add("spot", 10);
     cluster.settle();
     assertThat(more.runningTasks()).hasSize(2);
+  }
+
+  @Test
+  void aProviderHasItsOwnMachinesOnlyInTheirClusterAndWhileThatExists() {
+    createProviders();
+    SimulatedInstance plain = addPlain();
+    ecs.call("CreateCluster", "{'clusterName': 'other'}");
+    cluster.store().update(draft -> ProviderRows.staff(draft, "other", "steady"));
+    createService(2, STEADY);
+    assertThat(plain.runningTasks()).hasSize(2);
+
+    assertThat(ProviderRows.lacksStaff(cluster.catalog(), "other", "steady")).isFalse();
+    ecs.call("DeleteCluster", "{'cluster': 'other'}");
+    ecs.call("CreateCluster", "{'clusterName': 'other'}");
+    assertThat(ProviderRows.lacksStaff(cluster.catalog(), "other", "steady")).isTrue();
+  }
+
+  @Test
+  void providersWithoutMachinesOfTheirOwnLeaveZonesToRebalance() {
+    createProviders();
+    cluster.addInstance(InstanceSpec.of(1_000, 1_000).withZone("a"));
+    createService(4, DIVIDED + ", 'availabilityZoneRebalancing': 'ENABLED'");
+
+    SimulatedInstance other = cluster.addInstance(InstanceSpec.of(1_000, 1_000).withZone("b"));
+    cluster.advance(Duration.ofMinutes(4));
+    assertThat(other.runningTasks()).hasSize(2);
+  }
+
+  @Test
+  void scaleInKeepsTheBaseBesideAProtectedTask() {
+    createProviders();
+    SimulatedInstance steady = add("steady", 10);
+    List<SimulatedInstance> spot = List.of(add("spot", 1), add("spot", 1), add("spot", 1));
+    createService(6, DIVIDED);
+    ecs.call(
+        "UpdateTaskProtection",
+        "{'cluster': 'default', 'tasks': ['%s'], 'protectionEnabled': true}"
+            .formatted(spot.getFirst().runningTasks().getFirst()));
+
+    ecs.call("UpdateService", "{'service': 'web', 'desiredCount': 3}");
+    cluster.advance(Duration.ofSeconds(60));
+    assertThat(cluster.running()).hasSize(3);
+    assertThat(steady.runningTasks()).hasSize(2);
+  }
+
+  @Test
+  void aTaskWaitsIfAnyProviderOfItsStrategyLetsIt() {
+    createProviders();
+    ecs.call(
+        "UpdateCapacityProvider",
+        "{'name': 'spot', 'autoScalingGroupProvider': {'managedScaling': {'status': 'ENABLED'}}}");
+
+    JsonNode answer =
+        ecs.call(
+            "RunTask",
+            """
+            {'taskDefinition': 'web', 'capacityProviderStrategy':
+              [{'capacityProvider': 'spot', 'weight': 1},
+               {'capacityProvider': 'steady', 'base': 1}]}
+            """);
+    assertThat(answer.at("/tasks/0/lastStatus").asString()).isEqualTo("PROVISIONING");
+    assertThat(answer.at("/tasks/0/capacityProviderName").asString()).isEqualTo("steady");
   }
 }

@@ -213,14 +213,7 @@ class TaskDefinitionApiIT {
         "{'cluster': 'kept', 'settings': [{'name': 'containerInsights', 'value': 'disabled'}]}",
         "DescribeClusters",
         cluster);
-    String provider = "{'name': 'kept', 'autoScalingGroupProvider': {'managedDraining': '%s'}}";
-    send(
-        "CreateCapacityProvider", provider.formatted("ENABLED"), "DescribeCapacityProviders", "{}");
-    send(
-        "UpdateCapacityProvider",
-        provider.formatted("DISABLED"),
-        "DescribeCapacityProviders",
-        "{}");
+    sendProviders();
     sendTasks();
     sendServices();
     assertThat(returned)
@@ -249,6 +242,24 @@ class TaskDefinitionApiIT {
         'assignPublicIp': 'DISABLED'}}
     """
         .formatted(word);
+  }
+
+  private void sendProviders() {
+    String provider =
+        """
+        {'name': 'kept', 'autoScalingGroupProvider': {%1$s 'managedDraining': '%2$s',
+          'managedTerminationProtection': '%2$s', 'managedScaling': {'instanceWarmupPeriod': %3$d}}}
+        """;
+    send(
+        "CreateCapacityProvider",
+        provider.formatted("'autoScalingGroupArn': 'group',", "ENABLED", 1),
+        "DescribeCapacityProviders",
+        "{}");
+    send(
+        "UpdateCapacityProvider",
+        provider.formatted("", "DISABLED", 2),
+        "DescribeCapacityProviders",
+        "{}");
   }
 
   private void sendTasks() {

@@ -5,6 +5,7 @@ import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.catalog.ProviderRows;
 import dev.ordinal.manager.model.Attribute;
+import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.EcsException;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ record AttributeCalls(ApiContext site) {
     return change(
         asked,
         (draft, instance, attributes) -> {
-          ProviderRows.noteAttributes(draft, attributes);
+          ProviderRows.noteAttributes(draft, Cluster.nameIn(asked.cluster()), attributes);
           return instance.withAttributes(attributes);
         });
   }

@@ -40,6 +40,7 @@ import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.WaitWords;
 import dev.ordinal.scheduler.chain.Rules;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -144,7 +145,7 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
     TaskTemplate tasks = part.tasks();
     List<String> ids = part.ids();
     boolean together = isGang(asked);
-    if (mayWait(tasks, seen)) {
+    if (mayWait(asked, tasks, seen)) {
       return runOrWait(asked, tasks, ids, together);
     }
     TaskRequests.Started started = requests.start(tasks, ids, together);
@@ -159,17 +160,19 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
 
   /**
    * On Amazon ECS, these requests do not fail for a lack of capacity. So their clients hardly
-   * retry.
+   * retry. All parts of a request may wait if one of its providers allows that.
    */
-  private static boolean mayWait(TaskTemplate tasks, Catalog seen) {
-    String provider = tasks.options().capacityProviderName();
+  private static boolean mayWait(Run asked, TaskTemplate tasks, Catalog seen) {
+    List<String> providers = CapacityProviderStrategy.names(strategy(asked, tasks.cluster(), seen));
     if (LimitRows.of(seen, tasks.cluster()).alwaysWaits()) {
       return true;
-    } else if (provider == null) {
+    } else if (providers.isEmpty()) {
       return "FARGATE".equals(tasks.options().launchType());
     }
-    return CapacityProvider.BUILT_IN.contains(provider)
-        || seen.capacityProvider(provider).filter(CapacityProvider::hasManagedScaling).isPresent();
+    return !Collections.disjoint(providers, CapacityProvider.BUILT_IN)
+        || providers.stream()
+            .flatMap(name -> seen.capacityProvider(name).stream())
+            .anyMatch(CapacityProvider::hasManagedScaling);
   }
 
   private TaskCalls.Tasks runOrWait(

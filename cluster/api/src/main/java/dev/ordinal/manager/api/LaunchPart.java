@@ -37,7 +37,7 @@ record LaunchPart(TaskTemplate tasks, List<String> ids) {
     return new TaskTemplate(
         tasks.cluster(),
         tasks.definition(),
-        ProviderRows.restrict(seen, tasks.rules(), List.of(provider)),
+        ProviderRows.restrict(seen, tasks.cluster(), tasks.rules(), List.of(provider)),
         tasks.overrides(),
         tasks.startedBy(),
         tasks.looksAtTasks(),

@@ -162,7 +162,7 @@ record Registration(ApiContext site) {
   private static String store(Draft draft, Register asked, String newId, ContainerInstance fresh) {
     String cluster = draft.activeCluster(asked.cluster());
     String id = known(draft, cluster, asked).orElse(newId);
-    ProviderRows.noteAttributes(draft, fresh.attributes());
+    ProviderRows.noteAttributes(draft, cluster, fresh.attributes());
     ResourceName name = ResourceName.ofInstance(cluster, id);
     draft.setTags(name, Tags.with(draft.tags(name), ApiRequest.orEmpty(asked.tags())));
     // If this request is a retry, the first one has created the instance.

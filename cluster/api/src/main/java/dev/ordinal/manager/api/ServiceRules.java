@@ -59,7 +59,10 @@ final class ServiceRules {
     checkLength("other settings", managed.settings());
   }
 
-  /** Checks that all schedulers know the placement strategies of a service. */
+  /**
+   * Checks that all servers and managers know the placement strategies of a service. Separate
+   * schedulers do not count towards the level.
+   */
   static void checkLevel(Catalog seen, Service service) {
     service.placementStrategy().stream()
         .filter(PlacementStrategy::ranksByNumbers)

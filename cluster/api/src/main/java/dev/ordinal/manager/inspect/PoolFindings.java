@@ -1,5 +1,6 @@
 package dev.ordinal.manager.inspect;
 
+import com.google.common.base.Suppliers;
 import dev.ordinal.engine.capacity.DemandPacking;
 import dev.ordinal.engine.capacity.Member;
 import dev.ordinal.engine.capacity.PoolView;
@@ -13,11 +14,29 @@ import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.WaitWords;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Says what the machine pools of a cluster do about work that lacks capacity. */
-public record PoolFindings(Catalog seen, String cluster) {
+/**
+ * Says what the machine pools of a cluster do about work that lacks capacity. It packs all that
+ * work once, so use one object for many questions.
+ */
+public final class PoolFindings {
+  private final Catalog seen;
+  private final String cluster;
+  private final Supplier<List<PoolView>> pools;
+  private final Supplier<DemandPacking> packed;
+
+  public PoolFindings(Catalog seen, String cluster) {
+    this.seen = seen;
+    this.cluster = cluster;
+    PoolViews views = new PoolViews(seen, cluster);
+    this.pools = Suppliers.memoize(views::stored);
+    this.packed =
+        Suppliers.memoize(
+            () -> DemandPacking.of(views.demand(), pools.get(), seen.documents().now()));
+  }
 
   /** Diagnoses the pool of a capacity provider. */
   Diagnosis diagnose(String provider, Moment now) {
@@ -35,12 +54,7 @@ public record PoolFindings(Catalog seen, String cluster) {
 
   /** Returns whether some work of an owner waits for a machine that a pool is going to add. */
   public boolean isHelped(String owner) {
-    return !MachinePoolRows.of(seen, cluster).isEmpty()
-        && !pack(new PoolViews(seen, cluster).stored()).awaitedBy(owner).isEmpty();
-  }
-
-  private DemandPacking pack(List<PoolView> pools) {
-    return DemandPacking.of(new PoolViews(seen, cluster).demand(), pools, seen.documents().now());
+    return !MachinePoolRows.of(seen, cluster).isEmpty() && !packed.get().awaitedBy(owner).isEmpty();
   }
 
   /** Adds the pools' answer to the diagnosis of an owner that waits for this reason. */
@@ -52,14 +66,13 @@ public record PoolFindings(Catalog seen, String cluster) {
     if (reason == null || !lacksRoom || MachinePoolRows.of(seen, cluster).isEmpty()) {
       return found;
     }
-    List<PoolView> pools = new PoolViews(seen, cluster).stored();
-    DemandPacking packing = pack(pools);
+    DemandPacking packing = packed.get();
     List<String> awaited = packing.awaitedBy(owner);
     List<String> sentences = new ArrayList<>(found.sentences());
     if (!awaited.isEmpty()) {
       // These would advise the user to add an instance.
       sentences.removeAll(WaitWords.sentences(reason));
-      pools.stream()
+      pools.get().stream()
           .filter(pool -> awaited.contains(pool.provider()))
           .forEach(pool -> sentences.addAll(awaiting(pool)));
     }

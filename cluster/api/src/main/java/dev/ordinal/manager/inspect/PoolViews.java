@@ -14,52 +14,51 @@ import dev.ordinal.manager.catalog.Placed;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.catalog.Touched;
+import dev.ordinal.manager.catalog.Versions;
 import dev.ordinal.manager.catalog.VolumeHomes;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.CapacityProvider;
 import dev.ordinal.manager.model.Cluster;
+import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Resource;
 import dev.ordinal.manager.network.Provided;
 import dev.ordinal.manager.placement.ImageRules;
-import dev.ordinal.manager.placement.VolumeHome;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Planner;
 import dev.ordinal.workload.Daemon;
 import dev.ordinal.workload.Workloads;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Reads what {@link ScalePlanner} needs to know about a cluster. */
+/** Reads what {@link ScalePlanner} needs to know about a cluster. For one thread. */
 public final class PoolViews {
   private static final String NEW = "new";
 
   private final Catalog seen;
   private final String cluster;
-  private final WaitingDemand waiting;
-  private final Predicate<Placed> isWork;
+  private final Inspector inspector;
 
-  /** The IDs of the instances that have data of a service. */
-  private final Set<String> homes;
+  /** By cluster. A machine stays in its own when the file of its pool names another. */
+  private final Map<String, Uses> uses = new HashMap<>();
+
+  /** What keeps machines: these tasks, and the data on the instances with these IDs. */
+  private record Uses(Predicate<Placed> isWork, Set<String> homes) {}
 
   public PoolViews(Catalog seen, String cluster) {
     this.seen = seen;
     this.cluster = cluster;
-    this.waiting = new WaitingDemand(new Inspector(seen, seen.documents().now()), cluster);
-    this.isWork = waiting.isWork();
-    this.homes =
-        VolumeHomes.all(seen, cluster).stream()
-            .filter(home -> !home.isReleased())
-            .map(VolumeHome::instance)
-            .collect(Collectors.toSet());
+    this.inspector = new Inspector(seen, seen.documents().now());
   }
 
   /** Leaves out the jobs of custom schedulers that do not run, as no machine would start them. */
@@ -70,10 +69,12 @@ public final class PoolViews {
             .map(Set::copyOf)
             .orElse(Set.of());
     return new ClusterDemand(
-        waiting.tasks().stream()
-            .filter(each ->
-                !absent.contains(new Touched.Name(cluster, each.shape().entitlement().scheduler())))
-            .toList(),
+        new WaitingDemand(inspector, cluster)
+            .tasks().stream()
+                .filter(each ->
+                    !absent.contains(
+                        new Touched.Name(cluster, each.shape().entitlement().scheduler())))
+                .toList(),
         seen.instanceStates(cluster).stream()
             .filter(each -> each.instance().isRegistered())
             .map(InstanceState::forPlacement)
@@ -99,6 +100,7 @@ public final class PoolViews {
                   .filter(_ -> providers.contains(provider))
                   .map(CapacityProvider::managedScaling)
                   .orElse(null),
+              Versions.allow(seen, ClusterLevel.V0_10),
               fresh(state.pool()),
               MachinePoolRows.machines(seen, provider).stream().map(members).toList());
         })
@@ -116,6 +118,16 @@ public final class PoolViews {
 
   /** Returns what {@code now} shows of a machine whose instance has this ID. */
   public Member.Sighting sighting(Catalog now, PoolMachine machine, Optional<String> instance) {
+    Uses own =
+        uses.computeIfAbsent(
+            machine.cluster(),
+            name ->
+                new Uses(
+                    new WaitingDemand(inspector, name).isWork(),
+                    VolumeHomes.instances(seen, name)));
+    boolean hasData =
+        Stream.concat(instance.stream(), Stream.ofNullable(machine.instance()))
+            .anyMatch(own.homes::contains);
     return instance
         .flatMap(id -> now.instanceState(machine.cluster(), id))
         .filter(state -> state.instance().isRegistered())
@@ -125,9 +137,10 @@ public final class PoolViews {
                 state.instance().status() == ContainerInstance.Status.ACTIVE,
                 state.agentConnected(),
                 !state.tasks().isEmpty(),
-                state.tasks().stream().anyMatch(isWork),
-                homes.contains(state.id())))
-        .orElse(Member.Sighting.NONE);
+                state.tasks().stream().anyMatch(own.isWork),
+                hasData,
+                !state.instance().quarantines().isEmpty()))
+        .orElse(Member.Sighting.absent(hasData));
   }
 
   /** A new machine is taken to have the cluster's network and file systems. */

@@ -6,11 +6,13 @@ import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.engine.work.Where;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ReservationRows;
+import dev.ordinal.manager.catalog.ServiceProviders;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.diagnosis.QuarantineWords;
+import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.placement.ServiceDemand;
@@ -27,9 +29,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Says what reservations, preemption and quarantines mean for something that lacks capacity. */
-public record ReservationFindings(Catalog catalog, String cluster) {
+public record ReservationFindings(Catalog catalog, String cluster, PoolFindings pools) {
   /** {@code cluster instances} shows the others. */
   private static final int QUARANTINES_MAX = 3;
+
+  public ReservationFindings(Catalog catalog, String cluster) {
+    this(catalog, cluster, new PoolFindings(catalog, cluster));
+  }
 
   /** The diagnosis of a reason, with these findings. */
   public Diagnosis diagnose(String owner, WaitReason reason) {
@@ -51,10 +57,22 @@ public record ReservationFindings(Catalog catalog, String cluster) {
   }
 
   private Optional<PreemptionRequest> nextTask(Service service) {
+    ManagedService managed = ServiceRecords.joined(catalog, service);
+    String deployment = managed.revision().id();
+    List<String> providers =
+        new ServiceProviders(catalog, managed).next(deployment, 1).getFirst().providers();
     return ServiceRecords.definition(catalog, service, service.taskDefinition())
         .map(definition ->
             TaskTemplate.of(
-                    cluster, definition, ServiceDemand.of(service, definition).rules(), null)
+                    cluster,
+                    definition,
+                    ServiceProviders.rules(
+                        catalog,
+                        service,
+                        ServiceDemand.of(service, definition),
+                        deployment,
+                        providers),
+                    null)
                 .with(ServiceRecords.entitlement(catalog, service)))
         .map(tasks ->
             new PreemptionRequest(service.group(), tasks, 1, false, Where.BEST, _ -> true));
@@ -71,9 +89,7 @@ public record ReservationFindings(Catalog catalog, String cluster) {
       sentences.addAll(Objection.sentences(rules.apply(new Objections(catalog, cluster))));
       return new Diagnosis(found.cause(), sentences, found.output());
     }
-    Diagnosis all =
-        new PoolFindings(catalog, cluster)
-            .addTo(withReservations(found, owner, reason, rules), owner, reason);
+    Diagnosis all = pools.addTo(withReservations(found, owner, reason, rules), owner, reason);
     return reason instanceof WaitReason.NoPlace || reason instanceof WaitReason.Failing
         ? withQuarantines(all)
         : all;

@@ -23,12 +23,14 @@ final class UnplacedTasks {
   private final String cluster;
   private final Moment now;
   private final Supplier<Map<String, RequestQueue.Wait>> forecast;
+  private final ReservationFindings findings;
 
   UnplacedTasks(Catalog catalog, String cluster, Moment now) {
     this.catalog = catalog;
     this.cluster = cluster;
     this.now = now;
     this.forecast = Suppliers.memoize(() -> new RequestQueue(catalog, cluster).forecast(now));
+    this.findings = new ReservationFindings(catalog, cluster);
   }
 
   Diagnosis diagnose(Task task) {
@@ -70,7 +72,7 @@ final class UnplacedTasks {
     if (wait == null) {
       return Diagnosis.of(Diagnosis.Cause.STARTING, name + " fits, and is about to start.");
     }
-    return new ReservationFindings(catalog, cluster)
+    return findings
         .diagnose(
             wait.unit().owner(),
             wait.reason().get(),

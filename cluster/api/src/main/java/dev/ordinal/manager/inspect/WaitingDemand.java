@@ -5,11 +5,10 @@ import dev.ordinal.engine.provisioning.RequestQueue;
 import dev.ordinal.engine.queue.CatalogHeads;
 import dev.ordinal.engine.queue.plan.Shape;
 import dev.ordinal.engine.queue.plan.UnmetDemand;
+import dev.ordinal.engine.queue.plan.WaitingWork;
 import dev.ordinal.manager.attempt.Overruns;
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.Placed;
-import dev.ordinal.manager.catalog.ProviderRows;
 import dev.ordinal.manager.catalog.ServiceProviders;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.VolumeHomes;
@@ -21,12 +20,13 @@ import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.manager.waiting.StorageWait;
 import dev.ordinal.manager.waiting.WaitReason;
-import dev.ordinal.scheduler.chain.Rules;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Collects the work of all schedulers that waits in a cluster. It reads every job. */
 public record WaitingDemand(Inspector inspector, String cluster) {
@@ -52,11 +52,30 @@ public record WaitingDemand(Inspector inspector, String cluster) {
             requests.units().stream()
                 .flatMap(unit -> requests.backlog().work(unit.owner()).stream())
                 .map(UnmetDemand.Tasks::of),
-            JobWaits.PROVIDER.stream().flatMap(jobs -> jobs.demand(seen(), cluster)),
+            jobs(),
             CatalogHeads.work(seen(), cluster)
                 .filter(work -> work.owner().startsWith(Entitlement.KIT_GROUP))
                 .map(UnmetDemand.Tasks::of))
         .toList();
+  }
+
+  /** Only the head of a custom scheduler's queue says which instances it has declined. */
+  private Stream<UnmetDemand.Tasks> jobs() {
+    Map<Shape, Shape> declining =
+        CatalogHeads.work(seen(), cluster)
+            .map(WaitingWork::shape)
+            .filter(shape -> !shape.declined().isEmpty())
+            .collect(
+                Collectors.toMap(
+                    shape -> shape.declining(List.of()), shape -> shape, (first, _) -> first));
+    return JobWaits.PROVIDER.stream()
+        .flatMap(jobs -> jobs.demand(seen(), cluster))
+        .map(each ->
+            new UnmetDemand.Tasks(
+                each.owner(),
+                declining.getOrDefault(each.shape(), each.shape()),
+                each.count(),
+                each.isHeld()));
   }
 
   private List<UnmetDemand.Tasks> missing(Service service) {
@@ -75,7 +94,6 @@ public record WaitingDemand(Inspector inspector, String cluster) {
     }
     ServiceDemand demand = ServiceRecords.demand(seen(), service);
     String deployment = standing.managed().revision().id();
-    Rules rules = demand.rulesWith(FeatureRows.of(seen(), service, deployment));
     boolean isHeld =
         reason instanceof WaitReason.Failing
             || StorageWait.of(reason).isPresent()
@@ -88,7 +106,7 @@ public record WaitingDemand(Inspector inspector, String cluster) {
                 new Shape(
                     ServiceRecords.entitlement(seen(), service),
                     demand.need(),
-                    ProviderRows.restrict(seen(), rules, batch.providers()),
+                    ServiceProviders.rules(seen(), service, demand, deployment, batch.providers()),
                     1,
                     Overruns.NEVER),
                 batch.count(),

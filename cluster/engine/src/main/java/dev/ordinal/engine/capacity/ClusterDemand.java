@@ -6,7 +6,6 @@ import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.share.SharingPolicy;
 import dev.ordinal.scheduler.chain.Instance;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -26,17 +25,5 @@ public record ClusterDemand(
   public ClusterDemand {
     waiting = List.copyOf(waiting);
     instances = List.copyOf(instances);
-  }
-
-  /** Returns the same, with the capacity that these owners have reserved as taken. */
-  ClusterDemand withoutRoomOf(Set<String> owners) {
-    return new ClusterDemand(
-        waiting,
-        instances.stream()
-            .map(each -> reservations.leftFor(each, held -> !owners.contains(held.owner())))
-            .toList(),
-        reservations,
-        policy,
-        usage);
   }
 }

@@ -51,12 +51,13 @@ public final class DemandPacking {
 
   private final Map<String, Shape> refused = new HashMap<>();
 
-  private DemandPacking(ClusterDemand demand, List<PoolView> pools, Moment now) {
+  /** What the {@code stuck} owners have reserved counts as taken. */
+  private DemandPacking(ClusterDemand demand, List<PoolView> pools, Set<String> stuck, Moment now) {
     this.demand = demand;
     pools.stream()
         .sorted(Comparator.comparing(pool -> pool.isHeldBack(now)))
         .forEach(pool -> supplies.put(pool.provider(), new PoolSupply(pool, now)));
-    addBins();
+    addBins(stuck);
     demand.waiting().stream()
         .filter(each ->
             !each.isHeld() && !demand.policy().isPaused(each.shape().entitlement().scheduler()))
@@ -66,15 +67,15 @@ public final class DemandPacking {
 
   /** Packs the work. Of the pools that suit it, it takes the first that is not failing. */
   public static DemandPacking of(ClusterDemand demand, List<PoolView> pools, Moment now) {
-    DemandPacking first = new DemandPacking(demand, pools, now);
+    DemandPacking first = new DemandPacking(demand, pools, Set.of(), now);
     Set<String> stuck = first.refused.keySet();
     // Work that gets no machine keeps what it has reserved, so other work cannot count on that.
     return demand.reservations().all().stream().anyMatch(each -> stuck.contains(each.owner()))
-        ? new DemandPacking(demand.withoutRoomOf(stuck), pools, now)
+        ? new DemandPacking(demand, pools, stuck, now)
         : first;
   }
 
-  private void addBins() {
+  private void addBins(Set<String> stuck) {
     Map<String, Member> members = new HashMap<>();
     List<Instance> booting = new ArrayList<>();
     for (PoolSupply supply : supplies.values()) {
@@ -90,11 +91,16 @@ public final class DemandPacking {
     List<Instance> idle = new ArrayList<>();
     for (Instance instance : demand.instances()) {
       Member member = members.get(instance.id());
+      Instance left =
+          stuck.isEmpty()
+              ? instance
+              : demand.reservations().leftFor(instance, held -> !stuck.contains(held.owner()));
       if (member == null) {
-        bins.add(instance);
+        bins.add(left);
       } else {
-        (member.seen().isInUse() ? bins : idle)
-            .add(supply(member.machine().provider()).meet(member, instance));
+        PoolSupply supply = supply(member.machine().provider());
+        supply.sample(member, instance);
+        (member.seen().isInUse() ? bins : idle).add(supply.expected(member, left));
       }
     }
     bins.addAll(idle);

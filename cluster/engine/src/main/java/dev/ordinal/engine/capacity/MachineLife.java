@@ -59,12 +59,15 @@ record MachineLife(MachinePool pool, Member member, Moment now) {
   }
 
   private Optional<MachineStep> departure() {
-    return member.seen().instance() == null ? toDelete("has left the cluster") : Optional.empty();
+    return member.seen().instance() == null && !member.seen().hasData()
+        ? toDelete("has left the cluster")
+        : Optional.empty();
   }
 
+  /** The record keeps the former instance while there is data, as that may be known by its ID. */
   private Optional<MachineStep> newInstance() {
     return Optional.ofNullable(member.seen().instance())
-        .filter(id -> !id.equals(member.machine().instance()))
+        .filter(id -> !id.equals(member.machine().instance()) && !member.seen().hasData())
         .map(id -> MachineStep.silently(member, member.machine().joined(id, now)));
   }
 

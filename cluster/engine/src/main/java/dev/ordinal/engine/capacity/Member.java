@@ -17,7 +17,8 @@ public record Member(PoolMachine machine, Sighting seen, @Nullable Command comma
    * @param instance the ID of its registered instance; null: it has none
    * @param isActive whether that is not draining
    * @param hasWork whether it has other tasks than daemons
-   * @param hasData whether a service has data in its local volumes
+   * @param hasData whether a service has data in its local volumes, even if it has no instance
+   * @param hasQuarantine whether it or one of its GPUs has one, in any phase
    */
   public record Sighting(
       @Nullable String instance,
@@ -25,8 +26,12 @@ public record Member(PoolMachine machine, Sighting seen, @Nullable Command comma
       boolean isConnected,
       boolean hasTasks,
       boolean hasWork,
-      boolean hasData) {
-    public static final Sighting NONE = new Sighting(null, false, false, false, false, false);
+      boolean hasData,
+      boolean hasQuarantine) {
+    /** Returns that of a machine without a registered instance. */
+    public static Sighting absent(boolean hasData) {
+      return new Sighting(null, false, false, false, false, hasData, false);
+    }
 
     /** Whether its deletion would lose something. */
     boolean isInUse() {

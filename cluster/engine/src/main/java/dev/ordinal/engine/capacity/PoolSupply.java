@@ -4,6 +4,7 @@ import com.google.common.collect.Maps;
 import dev.ordinal.engine.queue.plan.Shape;
 import dev.ordinal.manager.capacity.PoolMachine;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.network.Provided;
 import dev.ordinal.manager.waiting.Rejection;
 import dev.ordinal.manager.waiting.WaitWords;
 import dev.ordinal.scheduler.chain.Instance;
@@ -12,12 +13,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** The new machines that one pool offers to a {@link DemandPacking}. */
 final class PoolSupply {
   /** A machine that has joined gets this long to find its network and its file systems. */
   private static final long SETTLING_SECONDS = 60;
+
+  /** If an older machine lacks those, that says nothing about a new one. */
+  private static final long YOUTH_SECONDS = 300;
 
   private static final long MISFIT_SECONDS = 3_600;
   private static final int MISFITS_MAX = 100;
@@ -44,26 +49,38 @@ final class PoolSupply {
   }
 
   /** Returns the instance of a member as the packing should see it. */
-  Instance meet(Member member, Instance real) {
-    if (PoolMachine.after(member.machine().since(), SETTLING_SECONDS).millis() > now.millis()) {
-      SortedMap<String, String> attributes = new TreeMap<>(real.attributes());
-      attributes.putAll(view.fresh().attributes());
-      return new Instance(
-          real.id(),
-          real.takesTasks(),
-          real.agent(),
-          real.free(),
-          attributes,
-          real.groups(),
-          real.gpuTasks());
-    }
+  Instance expected(Member member, Instance real) {
+    return isYounger(member, SETTLING_SECONDS) ? withFreshAttributes(real, _ -> true) : real;
+  }
+
+  /** Takes a member as a sample if it is one. Reservations must take nothing from its instance. */
+  void sample(Member member, Instance real) {
     if (!member.seen().hasWork()
+        && !member.seen().hasQuarantine()
         && real.takesTasks()
-        && real.isAgentConnected()
-        && real.agent().intake() == Instance.Intake.ANY) {
-      samples.add(real);
+        && real.isAgentConnected()) {
+      samples.add(
+          isYounger(member, YOUTH_SECONDS)
+              ? expected(member, real)
+              : withFreshAttributes(real, Provided::isAttribute));
     }
-    return real;
+  }
+
+  private boolean isYounger(Member member, long seconds) {
+    return PoolMachine.after(member.machine().since(), seconds).millis() > now.millis();
+  }
+
+  private Instance withFreshAttributes(Instance real, Predicate<String> which) {
+    SortedMap<String, String> attributes = new TreeMap<>(real.attributes());
+    attributes.putAll(Maps.filterKeys(view.fresh().attributes(), which::test));
+    return new Instance(
+        real.id(),
+        real.takesTasks(),
+        real.agent(),
+        real.free(),
+        attributes,
+        real.groups(),
+        real.gpuTasks());
   }
 
   /** Returns a new machine with this ID. */
@@ -105,21 +122,29 @@ final class PoolSupply {
                   .map(WaitWords::clause)
                   .orElse("the attribute %s is missing".formatted(shape.rules().sameAttribute())));
     }
-    return isMisfit(shape)
-        ? Optional.of(
-            "a new machine could not run such a task, because it differs from the pool's file")
+    String kind = shape.need() + " " + shape.rules().queries();
+    if (isMisfit(kind, shape, _ -> true)) {
+      return Optional.of(
+          "a new machine could not run such a task, because it differs from the pool's file");
+    }
+    return isMisfit(
+            kind + shape.entitlement(), shape, each -> !shape.declined().contains(each.id()))
+        ? Optional.of("its scheduler has declined the pool's idle machines for such a task")
         : Optional.empty();
   }
 
-  /** Without this memory, such work would make the pool create and delete machines for ever. */
-  private boolean isMisfit(Shape shape) {
-    String kind = Integer.toHexString((shape.need() + " " + shape.rules().queries()).hashCode());
-    if (samples.isEmpty() || misfits.containsKey(kind)) {
-      return misfits.containsKey(kind);
+  /**
+   * Whether no usable sample can run a shape, now or lately. Without that memory, such work would
+   * make the pool create and delete machines for ever.
+   */
+  private boolean isMisfit(String kind, Shape shape, Predicate<Instance> isUsable) {
+    String key = Integer.toHexString(kind.hashCode());
+    if (samples.isEmpty() || misfits.containsKey(key)) {
+      return misfits.containsKey(key);
     }
-    boolean isNew = shape.gang().placeable(samples) == 0;
+    boolean isNew = shape.gang().placeable(samples.stream().filter(isUsable).toList()) == 0;
     if (isNew && misfits.size() < MISFITS_MAX) {
-      misfits.put(kind, PoolMachine.after(now, MISFIT_SECONDS));
+      misfits.put(key, PoolMachine.after(now, MISFIT_SECONDS));
     }
     return isNew;
   }

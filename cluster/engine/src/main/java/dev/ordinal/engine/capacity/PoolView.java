@@ -15,10 +15,15 @@ import org.jspecify.annotations.Nullable;
  * A pool, as one plan sees it.
  *
  * @param scaling null: its cluster does not have its capacity provider, so it shrinks to nothing
+ * @param hasLevel whether the feature level of clusters allows pools
  * @param fresh a new machine, with its daemons
  */
 public record PoolView(
-    PoolState state, @Nullable ManagedScaling scaling, Instance fresh, List<Member> members) {
+    PoolState state,
+    @Nullable ManagedScaling scaling,
+    boolean hasLevel,
+    Instance fresh,
+    List<Member> members) {
 
   public PoolView {
     members = List.copyOf(members);
@@ -37,6 +42,8 @@ public record PoolView(
     if (!state.configured()) {
       return Optional.of(
           "the server that scales has no valid file providers/%s.conf".formatted(provider()));
+    } else if (!hasLevel) {
+      return Optional.of("pools need the feature level 0.10; see 'ordinal cluster versions'");
     } else if (scaling == null) {
       return Optional.of(
           "the cluster %s lacks this provider; add it with PutClusterCapacityProviders"

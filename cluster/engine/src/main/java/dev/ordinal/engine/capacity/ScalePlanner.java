@@ -74,7 +74,8 @@ public final class ScalePlanner {
       }
     }
     PoolState state = pool.state().with(trouble(pool.state().trouble(), steps.values(), now));
-    return new Advanced(new PoolView(state, pool.scaling(), pool.fresh(), members), steps);
+    return new Advanced(
+        new PoolView(state, pool.scaling(), pool.hasLevel(), pool.fresh(), members), steps);
   }
 
   /** Machines that fail together count once. */

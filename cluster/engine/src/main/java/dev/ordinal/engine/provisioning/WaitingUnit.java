@@ -128,6 +128,7 @@ public final class WaitingUnit {
             definition,
             ProviderRows.restrict(
                 seen,
+                task.clusterName(),
                 PlacementRules.of(
                     task.group(), definition, placement.constraints(), placement.strategies()),
                 Stream.ofNullable(setup.capacityProviderName()).toList()),

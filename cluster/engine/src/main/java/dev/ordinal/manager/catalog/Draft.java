@@ -72,6 +72,7 @@ public final class Draft extends Catalog {
       PoolRow.deleteAll(this, cluster.clusterName());
       deleteAll(Confinements.DEFAULTS.in(cluster.clusterName()));
       deleteAll(VolumeRows.SHELF.in(cluster.clusterName()));
+      deleteAll(ProviderRows.STAFFED.in(cluster.clusterName()));
       delete(UnplacedRows.ADMITTED, cluster.clusterName());
     }
   }

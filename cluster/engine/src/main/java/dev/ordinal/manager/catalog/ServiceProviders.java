@@ -9,8 +9,10 @@ import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Instance;
+import dev.ordinal.scheduler.chain.Rules;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Divides the tasks of a service among its capacity providers. A daemon runs on all machines. */
 @Internal
@@ -63,7 +65,27 @@ public record ServiceProviders(Catalog seen, ManagedService managed) {
   public ServiceDemand demand() {
     ServiceDemand plain = ServiceRecords.demand(seen, managed.service());
     String newest = managed.revision().id();
-    return plain.on(strategy(newest), ProviderRows.restrict(seen, plain.rules(), lacking(newest)));
+    String cluster = managed.service().clusterName();
+    // Providers without machines of their own share all instances, so they divide nothing.
+    boolean selects =
+        all(newest).stream().anyMatch(each -> ProviderRows.isStaffed(seen, cluster, each));
+    return plain.on(
+        selects ? strategy(newest) : List.of(),
+        ProviderRows.restrict(seen, cluster, plain.rules(), lacking(newest)));
+  }
+
+  /** Returns the rules for new tasks of a deployment that need one of these providers, if any. */
+  public static Rules rules(
+      Catalog seen,
+      Service service,
+      ServiceDemand demand,
+      @Nullable String deployment,
+      List<String> providers) {
+    return ProviderRows.restrict(
+        seen,
+        service.clusterName(),
+        demand.rulesWith(FeatureRows.of(seen, service, deployment)),
+        providers);
   }
 
   private List<String> lacking(String deployment) {

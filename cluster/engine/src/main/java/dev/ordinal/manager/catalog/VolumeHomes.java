@@ -39,6 +39,11 @@ public final class VolumeHomes {
     return seen.all(SHELF.in(cluster)).stream().filter(each -> !each.isReleased()).toList();
   }
 
+  /** Returns the IDs of the instances that have data of a service, registered or not. */
+  public static Set<String> instances(Catalog seen, String cluster) {
+    return all(seen, cluster).stream().map(VolumeHome::instance).collect(Collectors.toSet());
+  }
+
   /** Returns the homes of a service by instance, with the released ones. */
   public static List<VolumeHome> of(Catalog seen, String cluster, String service) {
     return seen.all(SHELF.in(cluster, service));

@@ -83,19 +83,21 @@ final class ScalerTurn {
                       machine,
                       views.sighting(seen, machine, driver.instanceOf(seen, machine)),
                       known.get(machine.name())));
+      all.stream()
+          .filter(view -> view.whyOff().isEmpty())
+          .map(PoolView::provider)
+          .filter(provider -> ProviderRows.lacksStaff(seen, cluster, provider))
+          .forEach(provider -> write(draft -> ProviderRows.staff(draft, cluster, provider)));
       ScalePlanner.plan(demands.computeIfAbsent(cluster, _ -> views.demand()), all, now)
           .forEach(plan -> carryOut(plan, views, now));
     });
     commands.forgetEnded();
   }
 
-  /** Lets providers select the machines of their pools, and notes which pools have no settings. */
+  /** Notes which pools have no settings. */
   private void prepare(List<MachinePool> pools) {
     Catalog seen = store.latest();
     List<String> providers = pools.stream().map(MachinePool::provider).toList();
-    providers.stream()
-        .filter(provider -> ProviderRows.lacksStaff(seen, provider))
-        .forEach(provider -> write(draft -> ProviderRows.staff(draft, provider)));
     for (PoolState state : seen.all(MachinePoolRows.POOLS)) {
       String provider = state.pool().provider();
       if (providers.contains(provider)) {

@@ -24,6 +24,11 @@ public final class Provided {
     return Instance.FILE_SYSTEM + id;
   }
 
+  /** Returns whether this is the name of one of these attributes. */
+  public static boolean isAttribute(String name) {
+    return name.equals(NETWORK) || name.startsWith(Instance.FILE_SYSTEM);
+  }
+
   /** Returns the attribute in the form that a task's need has. */
   public static String required(String attribute) {
     return attribute + "=" + READY;
@@ -80,10 +85,7 @@ public final class Provided {
               marks.add(attribute(NETWORK, report.hasJoined(network) && report.problem() == null)));
     }
     List<String> former =
-        instance.attributes().stream()
-            .map(Attribute::name)
-            .filter(name -> name.equals(NETWORK) || name.startsWith(Instance.FILE_SYSTEM))
-            .toList();
+        instance.attributes().stream().map(Attribute::name).filter(Provided::isAttribute).toList();
     return former.size() == marks.size() && instance.attributes().containsAll(marks)
         ? instance
         : instance.withoutAttributes(former).withAttributes(marks);

@@ -12,9 +12,12 @@ import dev.ordinal.manager.api.Page;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Attribution;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.inspect.PoolFindings;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.EcsException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -101,7 +104,12 @@ final class JobCalls {
                 seen,
                 cluster,
                 some.stream().flatMap(job -> job.taskIds(JobDescription.ATTEMPTS_MAX))));
-    found.forEach(job -> jobs.add(JobDescription.of(job, call)));
+    Map<String, PoolFindings> pools = new HashMap<>();
+    for (BatchJob job : found) {
+      PoolFindings shared =
+          pools.computeIfAbsent(job.request().cluster(), name -> new PoolFindings(seen, name));
+      jobs.add(JobDescription.of(job, call, shared));
+    }
     return answer;
   }
 

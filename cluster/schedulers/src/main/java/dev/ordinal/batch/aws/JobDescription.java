@@ -8,6 +8,7 @@ import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.api.ApiRequest;
 import dev.ordinal.manager.catalog.JobDefinition;
+import dev.ordinal.manager.inspect.PoolFindings;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ContainerDefinition.KeyValuePair;
 import dev.ordinal.manager.model.Task;
@@ -29,7 +30,7 @@ final class JobDescription {
 
   private JobDescription() {}
 
-  static ObjectNode of(BatchJob job, BatchCall call) {
+  static ObjectNode of(BatchJob job, BatchCall call, PoolFindings pools) {
     JobRequest request = job.request();
     JobOptions options = request.optionsOrNone();
     ObjectNode fields =
@@ -57,7 +58,7 @@ final class JobDescription {
     job.cancellation()
         .ifPresent(asked -> fields.put(asked.terminates() ? "isTerminated" : "isCancelled", true));
     if (job.state().job().isOpen() && job.state().part(job.index()).is(JobTask.State.WAITING)) {
-      JobDiagnosis.whyItNeverFits(job.seen(), job.state())
+      JobDiagnosis.whyItNeverFits(job.seen(), job.state(), pools)
           .ifPresent(why ->
               fields.put("statusReason", "MISCONFIGURATION:JOB_RESOURCE_REQUIREMENT - " + why));
     }

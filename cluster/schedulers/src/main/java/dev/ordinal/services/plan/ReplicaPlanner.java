@@ -3,6 +3,7 @@ package dev.ordinal.services.plan;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toCollection;
 import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toSet;
 
 import com.google.common.base.Suppliers;
 import dev.ordinal.manager.model.CapacityProviderStrategy;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -315,11 +317,25 @@ final class ReplicaPlanner {
             .filter(task -> !situation.isProtected(task) || health.isHealthy(task))
             .toList();
     long surplus = counted.size() - wanted;
-    return demand.isDivided()
-            && counted.stream()
-                .allMatch(task -> worth(task) == WORTH_MAX && !situation.isProtected(task))
-        ? beyondPortions(counted).limit(Math.clamp(surplus, 0, ServicePlan.STOPS_MAX)).toList()
-        : leaving(counted, surplus);
+    return demand.isDivided() ? leavingProviders(counted, surplus) : leaving(counted, surplus);
+  }
+
+  /**
+   * Chooses the tasks of low worth, then those beyond the portions of their providers, and then any
+   * in place of protected ones.
+   */
+  private List<Task> leavingProviders(List<Task> tasks, long count) {
+    long most = Math.clamp(count, 0, ServicePlan.STOPS_MAX);
+    long ofLowWorth = count(stoppable(tasks), task -> worth(task) < WORTH_MAX);
+    List<Task> stops = new ArrayList<>(leaving(tasks, Math.min(most, ofLowWorth)));
+    stops.addAll(beyondPortions(without(tasks, stops)).limit(most - stops.size()).toList());
+    stops.addAll(leaving(without(tasks, stops), most - stops.size()));
+    return stops;
+  }
+
+  private static List<Task> without(List<Task> tasks, List<Task> some) {
+    Set<String> ids = some.stream().map(Task::id).collect(toSet());
+    return tasks.stream().filter(task -> !ids.contains(task.id())).toList();
   }
 
   /** Chooses the tasks that their capacity providers have too many. */

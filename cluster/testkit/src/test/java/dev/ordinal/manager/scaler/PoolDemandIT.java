@@ -2,15 +2,23 @@ package dev.ordinal.manager.scaler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.batch.policy.JobPlan;
+import dev.ordinal.manager.capacity.MachinePool;
 import dev.ordinal.manager.catalog.MachinePoolRows;
+import dev.ordinal.manager.catalog.ManagerVersion;
+import dev.ordinal.manager.catalog.Sandboxes;
+import dev.ordinal.manager.catalog.Versions;
 import dev.ordinal.manager.catalog.VolumeHomes;
 import dev.ordinal.manager.model.CapacityProvider;
+import dev.ordinal.manager.model.Sandbox;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.testkit.Amounts;
+import dev.ordinal.testkit.InstanceSpec;
 import dev.ordinal.testkit.JobSpec;
 import dev.ordinal.testkit.SimulatedCloud;
 import dev.ordinal.testkit.SimulatedCluster;
 import dev.ordinal.testkit.junit.OrdinalTest;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Which work makes a pool grow, and when it shrinks. */
@@ -191,6 +199,42 @@ class PoolDemandIT {
 
   @Test
   void aMachineStaysUntilTheDataOfItsServiceIsGivenUp() {
+    String instance = startDatabase();
+    site.ecs.call("UpdateService", "{'service': 'db', 'desiredCount': 0}");
+    site.advanceMinutes(7);
+    assertThat(site.why("provider:spot"))
+        .contains("Only the data of a service keeps " + cloud.created().getFirst());
+
+    var _ = cluster.store().change(draft -> VolumeHomes.release(draft, "default", "db", instance));
+    site.awaitMachines(0);
+  }
+
+  @Test
+  void aMachineWithDataOutlastsItsInstance() {
+    String instance = startDatabase();
+    cloud.lose(cloud.created().getFirst());
+    site.advanceMinutes(7);
+    assertThat(cloud.machines()).isEqualTo(cloud.created()).hasSize(1);
+
+    site.ecs.call("UpdateService", "{'service': 'db', 'desiredCount': 0}");
+    var _ = cluster.store().change(draft -> VolumeHomes.release(draft, "default", "db", instance));
+    site.awaitMachines(0);
+  }
+
+  @Test
+  void aMachineKeepsItsDataWhenItsPoolMovesToAnotherCluster() {
+    String instance = startDatabase();
+    site.ecs.call("UpdateService", "{'service': 'db', 'desiredCount': 0}");
+    cloud.set(new MachinePool("spot", "other", 0, 10, ScaledCluster.SIZE, 600, 10));
+    site.advanceMinutes(2);
+    assertThat(cloud.machines()).hasSize(1);
+
+    var _ = cluster.store().change(draft -> VolumeHomes.release(draft, "default", "db", instance));
+    site.awaitMachines(0);
+  }
+
+  /** Returns the ID of its instance. */
+  private String startDatabase() {
     site.addPool("spot", 10);
     site.ecs.call(
         "RegisterTaskDefinition",
@@ -204,13 +248,71 @@ class PoolDemandIT {
     site.ecs.call(
         "CreateService", "{'serviceName': 'db', 'taskDefinition': 'db', 'desiredCount': 1}");
     site.advanceMinutes(3);
-    String instance = cluster.running().getFirst().instanceId();
-    site.ecs.call("UpdateService", "{'service': 'db', 'desiredCount': 0}");
-    site.advanceMinutes(7);
-    assertThat(site.why("provider:spot"))
-        .contains("Only the data of a service keeps " + cloud.created().getFirst());
+    return cluster.running().getFirst().instanceId();
+  }
 
-    var _ = cluster.store().change(draft -> VolumeHomes.release(draft, "default", "db", instance));
-    site.awaitMachines(0);
+  @Test
+  void machinesThatAreTooSmallAreNoticedBeforeTheyHaveSettled() {
+    cloud.add(new MachinePool("spot", "default", 0, 10, ScaledCluster.SIZE, 600, 10), "");
+    cloud.deviate(_ -> InstanceSpec.of(256, 1_024));
+    site.submit("one", 1);
+    site.advanceMinutes(6);
+
+    assertThat(cloud.created()).hasSize(1);
+    assertThat(cloud.machines()).isEmpty();
+    assertThat(site.why("one")).contains("differs from the pool's file");
+  }
+
+  @Test
+  void aJobThatItsSchedulerHoldsBackKeepsNoMachine() {
+    cloud.add(new MachinePool("spot", "default", 0, 10, ScaledCluster.SIZE, 600, 10), "");
+    cluster.jobs().schedule("mine", _ -> new JobPlan());
+    cluster.jobs().submit("held", JobSpec.of("half", 1).withScheduler("mine"));
+    site.advanceMinutes(5);
+
+    assertThat(cloud.created()).hasSize(1);
+    assertThat(cloud.machines()).isEmpty();
+    assertThat(site.why("provider:spot")).contains("its scheduler has declined");
+  }
+
+  @Test
+  void aSandboxThatNewMachinesCannotEnforceGetsNone() {
+    site.addPool("spot", 10);
+    Sandbox special = new Sandbox(128, 256, "runsc");
+    cluster.store().update(draft -> Sandboxes.put(draft, "default", "exams", special));
+    cluster.jobs().submit("exam", JobSpec.of("half", 1).withShare("exams"));
+    cloud.advance(Duration.ofSeconds(10));
+    assertThat(cloud.created()).isEmpty();
+    assertThat(site.why("provider:spot")).contains("runsc");
+
+    cluster.store().update(draft -> Sandboxes.put(draft, "default", "exams", Sandbox.USUAL));
+    site.awaitMachines(1);
+  }
+
+  @Test
+  void aPoolThatIsOffLeavesItsProviderTheUnmarkedMachines() {
+    cluster.addInstance(InstanceSpec.of(1_024, 1_024));
+    site.ecs.call(
+        "CreateCapacityProvider",
+        "{'name': 'spot', 'autoScalingGroupProvider': {'autoScalingGroupArn': 'g'}}");
+    site.ecs.call(
+        "PutClusterCapacityProviders", "{'cluster': 'default', 'capacityProviders': ['spot']}");
+    cloud.set(SimulatedCloud.pool("spot", 0, 10, ScaledCluster.SIZE));
+    cloud.advance(Duration.ofSeconds(10));
+
+    site.ecs.call(
+        "RunTask",
+        "{'taskDefinition': 'half', 'capacityProviderStrategy': [{'capacityProvider': 'spot'}]}");
+    assertThat(cluster.tasks()).hasSize(1);
+  }
+
+  @Test
+  void aPoolSaysThatTheFeatureLevelIsTooLow() {
+    Versions.putManager(cluster.store(), ManagerVersion.at("http://old.invalid:1", "0.9.0"));
+    cloud.add(SimulatedCloud.pool("spot", 1, 10, ScaledCluster.SIZE), "");
+    cloud.advance(Duration.ofSeconds(10));
+
+    assertThat(cloud.created()).isEmpty();
+    assertThat(site.why("provider:spot")).contains("pools need the feature level 0.10");
   }
 }

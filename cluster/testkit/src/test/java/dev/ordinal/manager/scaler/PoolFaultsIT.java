@@ -167,10 +167,15 @@ class PoolFaultsIT {
     List<Program> servers = List.of(scaler, cloud.startScaler());
     Random random = new Random(cluster.seed());
     SimulatedCloud.Fate[] fates = SimulatedCloud.Fate.values();
+    int late = 0;
     for (int step = 0; step < 40; step++) {
       if (step % 10 == 0) {
         site.submit("burst" + step, 1 + random.nextInt(8));
-        cloud.nextCreations(fates[random.nextInt(fates.length)]);
+        SimulatedCloud.Fate fate = fates[random.nextInt(fates.length)];
+        cloud.nextCreations(fate);
+        if (fate == SimulatedCloud.Fate.JOINS_LATE || fate == SimulatedCloud.Fate.APPEARS_LATE) {
+          late++;
+        }
         cloud.nextDeletions(fates[random.nextInt(3)]);
       }
       Program server = servers.get(random.nextInt(2));
@@ -191,5 +196,7 @@ class PoolFaultsIT {
         cloud.machines().isEmpty()
             && cluster.catalog().all(MachinePoolRows.MACHINES).stream()
                 .noneMatch(PoolMachine::mayExist));
+    // Only a machine that comes into being after its deletion may exceed the maximum.
+    assertThat(cloud.peak()).isLessThanOrEqualTo(3 + late);
   }
 }
