@@ -54,12 +54,6 @@ final class Stage implements AutoCloseable {
           "", "outcome { committed { order: 7 groups { alternative: 0 } } }",
           "NOT_LEADER", "not_accepted { reason: NOT_LEADER }");
 
-  private static final String REFUSED =
-      "outcome { refused { current_order: 1 groups { refusal { kind: %s key: 'k' } } } }";
-
-  private static final String PLACED =
-      "answers { id: %s status: PLACED order: 8 placements { key: 'k' pools: 'node/1' } }";
-
   private static final Map<String, Status> ERRORS =
       Map.of(
           "DENIED", Status.PERMISSION_DENIED,
@@ -180,7 +174,11 @@ final class Stage implements AutoCloseable {
     private void commit(TaggedTransaction tagged, StreamObserver<CommitReplyFrame> replies) {
       String reason = onWrite.apply(tagged.getTransaction());
       if (!reason.equals(HUNG)) {
-        String outcome = OUTCOMES.getOrDefault(reason, REFUSED.formatted(reason));
+        String outcome =
+            OUTCOMES.getOrDefault(
+                reason,
+                "outcome { refused { current_order: 1 groups { refusal { kind: %s key: 'k' } } } }"
+                    .formatted(reason));
         String frame = "credit: 1 outcomes { tag: " + tagged.getTag() + " " + outcome + " }";
         replies.onNext(parse(frame, CommitReplyFrame.class));
       }
@@ -221,7 +219,11 @@ final class Stage implements AutoCloseable {
           replies,
           frame -> {
             for (PlaceCall call : frame.getCallsList()) {
-              PlaceReply placed = parse(PLACED.formatted(call.getId()), PlaceReply.class);
+              String answer = "id: %s status: PLACED order: 8".formatted(call.getId());
+              PlaceReply placed =
+                  parse(
+                      "answers { %s placements { key: 'k' pools: 'node/1' } }".formatted(answer),
+                      PlaceReply.class);
               send(replies, placed, onWrite.apply(Transaction.getDefaultInstance()));
             }
           });

@@ -123,7 +123,7 @@ public final class Workloads {
                       service,
                       ServiceDemand.of(service, definition),
                       task.startedBy(),
-                      Stream.ofNullable(task.setup().capacityProviderName()).toList()));
+                      Optional.ofNullable(task.setup().capacityProviderName()).stream().toList()));
       case GANG, DAEMON -> Optional.empty();
     };
   }

@@ -183,6 +183,7 @@ class JobRightsIT {
   private static String[] arguments(String verb) {
     return switch (verb.substring(verb.lastIndexOf(' ') + 1)) {
       case "submit" -> new String[] {"j", "private"};
+      case "sandbox" -> new String[] {"share", "on"};
       case "schedule" -> new String[] {"j", "private", "--cron=* * * * *"};
       case "cancel",
           "explain",

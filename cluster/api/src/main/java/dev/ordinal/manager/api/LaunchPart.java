@@ -30,7 +30,7 @@ record LaunchPart(TaskTemplate tasks, List<String> ids) {
               together ? ids : ids.subList(first, first + each.count())));
       first += each.count();
     }
-    return parts;
+    return List.copyOf(parts);
   }
 
   private static TaskTemplate on(Catalog seen, TaskTemplate tasks, String provider) {

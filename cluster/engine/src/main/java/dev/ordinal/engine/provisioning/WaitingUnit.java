@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** A unit is one waiting task of {@code RunTask}, or those that must start together. */
 public final class WaitingUnit {
@@ -131,7 +130,7 @@ public final class WaitingUnit {
                 task.clusterName(),
                 PlacementRules.of(
                     task.group(), definition, placement.constraints(), placement.strategies()),
-                Stream.ofNullable(setup.capacityProviderName()).toList()),
+                Optional.ofNullable(setup.capacityProviderName()).stream().toList()),
             task.overrides(),
             task.startedBy(),
             false,

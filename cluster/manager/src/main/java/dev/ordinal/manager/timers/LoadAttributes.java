@@ -115,7 +115,7 @@ public final class LoadAttributes {
   }
 
   private void withdraw(String cluster, Instance instance) {
-    if (NAMES.stream().anyMatch(instance.attributes()::containsKey)) {
+    if (NAMES.stream().anyMatch(name -> instance.attributes().containsKey(name))) {
       change(cluster, instance, known -> known.withoutAttributes(NAMES));
     }
   }

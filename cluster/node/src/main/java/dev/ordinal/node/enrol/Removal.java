@@ -65,7 +65,10 @@ record Removal(ServerAccess server, Machine machine) {
   /** Removes a worker that is gone. Its tasks count as lost with it. */
   void ofAbsent() throws InterruptedException {
     // The first step may only drain it.
-    if (!advance(true, false).done() && !advance(true, false).done()) {
+    if (advance(true, false).done()) {
+      return;
+    }
+    if (!advance(true, false).done()) {
       throw EcsException.client("somebody activates the instance of %s again", machine.name());
     }
   }

@@ -102,7 +102,7 @@ public final class NodePrograms implements AutoCloseable {
     if (settings.role() == Role.SERVER) {
       ControlPlane plane = new ControlPlane(manager(), Optional.empty());
       stops.push(new GracefulStop(plane::close));
-      stops.push(new GracefulStop(enrolment.keepWorkers(plane.store())::run));
+      stops.push(new GracefulStop(enrolment.keepWorkers(plane.store())));
       plane.serveDns(settings.socket(Port.DNS));
       var _ = keepConsole(plane);
       Routine console = new Routine("restart the console", () -> keepConsole(plane));

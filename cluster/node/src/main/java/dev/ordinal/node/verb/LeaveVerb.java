@@ -38,7 +38,7 @@ public final class LeaveVerb implements Callable<Integer> {
   private static final long ENGINE_SECONDS_MAX = 120;
 
   /** The longest stopTimeout of ECS. */
-  private static final Duration STOPPING_MAX = Duration.ofSeconds(120);
+  private static final Duration STOPPING_MAX = Duration.ofMinutes(2);
 
   /** The end of a notice is left for the last steps. */
   private static final Duration KILLING_MAX = Duration.ofSeconds(15);

@@ -153,7 +153,7 @@ class OpenbPoolIT {
 
   private static Stream<Instant> nextLook(PoolMachine machine) {
     Moment due = machine.phase() == PoolMachine.Phase.READY ? machine.due() : machine.since();
-    return Stream.ofNullable(due).map(each -> Instant.ofEpochMilli(each.millis()));
+    return due == null ? Stream.empty() : Stream.of(Instant.ofEpochMilli(due.millis()));
   }
 
   private static String define(SimulatedCluster cluster, String family, Need need) {
