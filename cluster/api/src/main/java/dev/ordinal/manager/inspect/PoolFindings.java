@@ -49,6 +49,7 @@ public final class PoolFindings {
                 Diagnosis.Cause.NO_INSTANCES,
                 "The provider %s has no pool in this cluster.".formatted(provider),
                 "It needs the file providers/%s.conf on each server.".formatted(provider),
+                "If that file sets 'cluster', it must name this one.",
                 "'ordinal node status' shows mistakes in that file."));
   }
 

@@ -42,6 +42,9 @@ public record PoolFile(MachinePool pool, String create, String delete, List<Stri
   private static final Duration TIME_MAX = Duration.ofDays(1);
   private static final int GPUS_MAX = 1_024;
 
+  /** Fewer CPU units or MiB were meant as cores or GiB. */
+  private static final int SIZE_MIN = 256;
+
   /** A worker also has its address and its provider. */
   private static final int CUSTOM_ATTRIBUTES_MAX = ContainerInstance.CUSTOM_ATTRIBUTES_MAX - 2;
 
@@ -63,16 +66,8 @@ public record PoolFile(MachinePool pool, String create, String delete, List<Stri
     SortedMap<String, String> attributes = settings.attributes();
     MachinePool.Size size =
         new MachinePool.Size(
-            number(
-                "cpu",
-                Amount.CPU_UNITS.parse(settings.one("cpu", null)).toString(),
-                1,
-                Integer.MAX_VALUE),
-            number(
-                "memory",
-                Amount.MEBIBYTES.parse(settings.one("memory", null)).toString(),
-                1,
-                Integer.MAX_VALUE),
+            size("cpu", Amount.CPU_UNITS, settings.one("cpu", null), "8cores"),
+            size("memory", Amount.MEBIBYTES, settings.one("memory", null), "28g"),
             number("gpus", settings.one("gpus", "0"), 0, GPUS_MAX),
             runtime.equals("docker"),
             withPlatform(attributes));
@@ -97,7 +92,8 @@ public record PoolFile(MachinePool pool, String create, String delete, List<Stri
     static Settings of(String text) {
       ListMultimap<String, String> values = ArrayListMultimap.create();
       for (String line :
-          text.lines()
+          text.replace("\uFEFF", "")
+              .lines()
               .map(String::strip)
               .filter(each -> !each.isEmpty() && !each.startsWith("#"))
               .toList()) {
@@ -165,6 +161,15 @@ public record PoolFile(MachinePool pool, String create, String delete, List<Stri
     options.add("--attribute=%s=%s".formatted(CapacityProvider.ATTRIBUTE, pool.provider()));
     attributes.forEach((name, value) -> options.add("--attribute=%s=%s".formatted(name, value)));
     return options;
+  }
+
+  private static int size(String key, Amount amount, String text, String example) {
+    int size = number(key, amount.parse(text).toString(), 1, Integer.MAX_VALUE);
+    if (size < SIZE_MIN) {
+      throw new IllegalArgumentException(
+          "%s=%s is too little for a machine; give a unit, as in %s".formatted(key, text, example));
+    }
+    return size;
   }
 
   private static int number(String key, String text, int least, int most) {

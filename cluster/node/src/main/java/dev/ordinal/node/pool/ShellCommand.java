@@ -17,12 +17,19 @@ public record ShellCommand(
     String text, Path folder, Map<String, String> variables, Duration limit) {
   private static final int TAIL_BYTES = 2_048;
   private static final int TIMED_OUT = 124;
+  private static final int NOT_EXECUTABLE = 126;
+  private static final int NOT_FOUND = 127;
 
   /** The exit code of a command, and the end of its output. */
   public record End(int code, String output) {
     /** Continues a sentence about the command. */
     public String words() {
-      return code == TIMED_OUT ? "did not end in time" : "exited with " + code;
+      return switch (code) {
+        case TIMED_OUT -> "did not end in time";
+        case NOT_EXECUTABLE -> "names a file that is not executable";
+        case NOT_FOUND -> "names a program that was not found";
+        default -> "exited with " + code;
+      };
     }
   }
 

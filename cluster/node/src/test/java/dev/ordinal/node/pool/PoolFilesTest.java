@@ -61,6 +61,19 @@ class PoolFilesTest {
   }
 
   @Test
+  void aFileFromWindowsIsReadAndASizeWithoutItsUnitIsRefused() throws IOException {
+    assertThat(read("\uFEFF" + LEAST.replace("\n", "\r\n"))).isEqualTo(read(LEAST));
+    assertThat(read(LEAST.replace("4cores", "4")).mistakes().getFirst()).contains("8cores");
+    assertThat(read(LEAST.replace("8g", "8")).mistakes().getFirst()).contains("28g");
+  }
+
+  @Test
+  void aMisspelledCommandIsExplained() throws Exception {
+    assertThat(new ShellCommand("./missing", folder, Map.of(), Duration.ofHours(1)).run().words())
+        .contains("not found");
+  }
+
+  @Test
   void aCommandGetsItsVariablesAsTextAndReportsItsEnd() throws Exception {
     ShellCommand command =
         new ShellCommand(
