@@ -6,6 +6,8 @@ import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.store.StateStore;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -33,12 +35,11 @@ final class Upkeep implements AutoCloseable {
   private final FlushPolicy policy;
   private final Consumer<RuntimeException> failed;
 
+  private final List<Thread> workers = new CopyOnWriteArrayList<>();
+
   /** Two, so that saving goes on while a flush takes long. */
   private final ScheduledThreadPoolExecutor threads =
-      new ScheduledThreadPoolExecutor(
-          2,
-          task -> Thread.ofPlatform().name("journal-upkeep").daemon().unstarted(task),
-          new ThreadPoolExecutor.DiscardPolicy());
+      new ScheduledThreadPoolExecutor(2, this::newWorker, new ThreadPoolExecutor.DiscardPolicy());
 
   /** Command bytes since this class last started a save. Apply thread only. */
   private long unsavedBytes;
@@ -75,6 +76,17 @@ final class Upkeep implements AutoCloseable {
     this.failed = failed;
     this.durableSlot = store.head().slot().slot();
     this.flushedLevel = store.head().settings().level();
+  }
+
+  private Thread newWorker(Runnable task) {
+    Thread worker = Thread.ofPlatform().name("journal-upkeep").daemon().unstarted(task);
+    workers.add(worker);
+    return worker;
+  }
+
+  /** The threads so far. */
+  List<Thread> workers() {
+    return List.copyOf(workers);
   }
 
   void start() {

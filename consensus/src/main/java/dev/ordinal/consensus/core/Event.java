@@ -90,6 +90,12 @@ public sealed interface Event {
   record Applied(long slot) implements Event {}
 
   /**
+   * The state machine is working on a long slot. Repeated within every election timeout, this keeps
+   * a leader from taking that work for a stall.
+   */
+  record Applying() implements Event {}
+
+  /**
    * The log may be compacted through {@code slot}: the state machine is durable that far, and no
    * outgoing snapshot needs those entries.
    */

@@ -33,6 +33,9 @@ final class Learner {
   /** The last slot that the state machine has reported as applied. */
   private long applied;
 
+  /** Before this tick, the state machine counts as working on the next slot. */
+  private long applyingUntil;
+
   /** The highest decided slot that any peer has announced. */
   private long heard;
 
@@ -158,11 +161,21 @@ final class Learner {
     long group = local.groups().holding(slot);
     InvariantViolation.check(
         group == Action.NO_WRITE, "I22: what is applied is durable here", slot, group);
+    applyingUntil = slot > applied ? 0 : applyingUntil;
     applied = Math.max(applied, slot);
     if (deferredMember != NOBODY && unappliedBytes() <= local.settings().unappliedBytesMax() / 2) {
       wantAtOnce(deferredMember);
       deferredMember = NOBODY;
     }
+  }
+
+  void onApplying() {
+    applyingUntil = local.ticks().now() + local.timing().electionTicksMax();
+  }
+
+  /** Whether the state machine has lately reported work on the slot that it is applying. */
+  boolean isApplying() {
+    return applied < decided && local.ticks().now() < applyingUntil;
   }
 
   /** The log through {@code slot} is not needed here any more. */

@@ -145,6 +145,7 @@ public final class Replica {
           atLeader(ticket, proposer -> proposer.onTransferRequested(ticket, target));
       case Event.Persisted(long group) -> onPersisted(group);
       case Event.Applied(long slot) -> learner.onApplied(slot);
+      case Event.Applying() -> learner.onApplying();
       case Event.Compactable(long slot) -> learner.onCompactable(slot);
     }
   }

@@ -16,6 +16,12 @@ public interface Applier {
   LogPoint applied();
 
   /**
+   * The next slot was decided, and will be applied after all earlier ones. The consensus thread
+   * calls it, so it must not block.
+   */
+  default void decided(LoggedEntry logged, List<Long> tickets) {}
+
+  /**
    * Applies the next slot, without gaps. When this returns, readers see its effects.
    *
    * @param tickets the proposals in the batch, in order; empty if this replica did not propose it.

@@ -63,6 +63,7 @@ final class ApplyRunner {
 
   /** Queues an entry behind all earlier ones that still wait for their write. */
   void submit(Action.Apply apply) {
+    applier.decided(apply.logged(), apply.tickets());
     if (held.isEmpty() && apply.after() <= durable) {
       dispatch(apply);
     } else {
@@ -76,6 +77,10 @@ final class ApplyRunner {
     while (!held.isEmpty() && held.getFirst().after() <= group) {
       dispatch(held.removeFirst());
     }
+  }
+
+  Thread thread() {
+    return worker.thread();
   }
 
   /** The number of slots that are ready but not yet applied. */

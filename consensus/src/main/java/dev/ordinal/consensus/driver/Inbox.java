@@ -39,16 +39,16 @@ final class Inbox {
 
   /** Returns false if the peers' queue is full. */
   boolean offerMessage(Event event, long bytes) {
-    return offer(messages, event, bytes);
+    return offer(messages, List.of(event), bytes);
   }
 
-  /** Returns false if the clients' queue is full. */
-  boolean offerRequest(Event event, long bytes) {
-    return offer(requests, event, bytes);
+  /** The events are taken together. Returns false if the clients' queue is full. */
+  boolean offerRequests(List<? extends Event> events, long bytes) {
+    return offer(requests, events, bytes);
   }
 
-  private boolean offer(Lane lane, Event event, long bytes) {
-    if (!lane.offer(event, bytes)) {
+  private boolean offer(Lane lane, List<? extends Event> events, long bytes) {
+    if (!lane.offer(events, bytes)) {
       return false;
     }
     wake.run();
@@ -115,7 +115,7 @@ final class Inbox {
         && requests.queue.isEmpty();
   }
 
-  private record Sized(Event event, long bytes) {}
+  private record Sized(List<? extends Event> events, long bytes) {}
 
   private static final class Lane {
     private final Queue<Sized> queue;
@@ -127,8 +127,8 @@ final class Inbox {
       bytesMax = bounds.bytesMax();
     }
 
-    boolean offer(Event event, long size) {
-      if (bytes.addAndGet(size) - size < bytesMax && queue.offer(new Sized(event, size))) {
+    boolean offer(List<? extends Event> events, long size) {
+      if (bytes.addAndGet(size) - size < bytesMax && queue.offer(new Sized(events, size))) {
         return true;
       }
       bytes.addAndGet(-size);
@@ -142,7 +142,7 @@ final class Inbox {
         if (next == null) {
           break;
         }
-        into.add(next.event);
+        next.events.forEach(into::add);
         taken += next.bytes;
       }
       if (taken > 0) {

@@ -8,7 +8,6 @@ import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.Replica;
 import dev.ordinal.consensus.core.ReplicaView;
 import dev.ordinal.consensus.core.RequestAnswer;
-import dev.ordinal.consensus.entry.Payload;
 import dev.ordinal.consensus.quorum.Configuration;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -130,12 +129,28 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
   }
 
   /**
-   * Proposes {@code commands} for one slot. {@code ticket} comes back with the applied entry or in
-   * an answer, unless the process ends first. Never blocks; thread-safe.
+   * Hands proposals to the same step, so that they share a slot if they fit. Each ticket comes back
+   * with the applied entry or in an answer, unless the process ends first. Never blocks;
+   * thread-safe.
    */
-  public void propose(long ticket, List<Payload> commands) {
-    Event.Proposed proposed = new Event.Proposed(ticket, commands);
-    request(proposed, ticket, proposed.bytes());
+  public void propose(List<Event.Proposed> together) {
+    long bytes = 0;
+    for (Event.Proposed each : together) {
+      bytes += each.bytes();
+    }
+    if (!inbox.offerRequests(together, bytes)) {
+      together.forEach(each -> refuse(each.ticket()));
+    }
+  }
+
+  /** See {@link Event.Applying}. Never blocks; thread-safe. */
+  public void applying() {
+    offer(new Event.Applying());
+  }
+
+  /** The thread that applies all slots but the quick ones. */
+  public Thread applyThread() {
+    return applying.thread();
   }
 
   /**
@@ -143,7 +158,7 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
    * blocks; thread-safe.
    */
   public void read(long ticket, Duration timeout) {
-    request(new Event.ReadRequested(ticket, nanosSinceStart() + timeout.toNanos()), ticket, 0);
+    request(new Event.ReadRequested(ticket, nanosSinceStart() + timeout.toNanos()), ticket);
   }
 
   /**
@@ -151,12 +166,12 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
    * be proposed. Never blocks; thread-safe.
    */
   public void reconfigure(long ticket, Configuration next, boolean dryRun) {
-    request(new Event.Reconfigure(ticket, next, dryRun), ticket, 0);
+    request(new Event.Reconfigure(ticket, next, dryRun), ticket);
   }
 
   /** Requests a leadership transfer to {@code target}. Never blocks; thread-safe. */
   public void transfer(long ticket, int target) {
-    request(new Event.TransferRequested(ticket, target), ticket, 0);
+    request(new Event.TransferRequested(ticket, target), ticket);
   }
 
   /**
@@ -171,12 +186,15 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
     return System.nanoTime() - startNanos;
   }
 
-  private void request(Event event, long ticket, long bytes) {
-    if (!inbox.offerRequest(event, bytes)) {
-      requestsRefused.incrementAndGet();
-      int waiting = inbox.requestsWaiting();
-      context.answers().answer(ticket, new RequestAnswer.Overloaded(waiting));
+  private void request(Event event, long ticket) {
+    if (!inbox.offerRequests(List.of(event), 0)) {
+      refuse(ticket);
     }
+  }
+
+  private void refuse(long ticket) {
+    requestsRefused.incrementAndGet();
+    context.answers().answer(ticket, new RequestAnswer.Overloaded(inbox.requestsWaiting()));
   }
 
   @Override

@@ -30,6 +30,10 @@ final class Worker implements Executor {
     wakeup.signal();
   }
 
+  Thread thread() {
+    return thread;
+  }
+
   int waiting() {
     return queue.size();
   }

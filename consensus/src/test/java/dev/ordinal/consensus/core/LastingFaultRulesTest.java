@@ -8,6 +8,7 @@ import dev.ordinal.consensus.quorum.Incarnation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +37,36 @@ class LastingFaultRulesTest {
     leader.persisted();
 
     assertThat(ticksUntilItStepsDown(leader, 1)).isEqualTo(Pace.TIMEOUTS_MAX * TIMEOUT + 1);
+  }
+
+  @Test
+  void aLeaderThatWorksOnALongSlotStaysUntilThatWorkStops() {
+    Subject leader = Subject.leading(Settings.DEFAULT, Subject.empty());
+    leader.persisted();
+    for (int tick = 0; tick < 20 * TIMEOUT; tick++) {
+      leader.step(new Event.Applying());
+      assertThat(tickBesideFollowersThatHaveApplied(leader)).isFalse();
+    }
+    assertThat(
+            IntStream.range(0, 5 * TIMEOUT)
+                .anyMatch(_ -> tickBesideFollowersThatHaveApplied(leader)))
+        .isTrue();
+  }
+
+  /** Returns whether the leader has stepped down. */
+  private static boolean tickBesideFollowersThatHaveApplied(Subject leader) {
+    for (Action action : leader.tick(1)) {
+      if (action instanceof Action.Observe(Observation.SteppedDown _)) {
+        return true;
+      }
+      if (action instanceof Action.Send(int to, Message.Heartbeat beat, _)) {
+        long decided = beat.leaderDecided();
+        leader.receive(
+            to,
+            new Message.HeartbeatReply(OWN, 0, beat.sentTick(), 1, decided, decided, 0, 1, false));
+      }
+    }
+    return false;
   }
 
   /** Both followers answer every heartbeat, have {@code received} this much, and sync nothing. */

@@ -1,5 +1,6 @@
 package dev.ordinal.consensus.driver;
 
+import dev.ordinal.consensus.core.Event;
 import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.ReplicaView;
 import dev.ordinal.consensus.core.RequestAnswer;
@@ -126,7 +127,8 @@ final class Cluster implements AutoCloseable {
    * Proposes at {@code member}; completes with a verdict, or with {@link #COMMITTED} once applied.
    */
   CompletableFuture<RequestAnswer> propose(int member, Payload command) {
-    return ask(ticket -> driver(member).propose(ticket, List.of(command)));
+    return ask(
+        ticket -> driver(member).propose(List.of(new Event.Proposed(ticket, List.of(command)))));
   }
 
   CompletableFuture<RequestAnswer> read(int member) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import dev.ordinal.consensus.core.Event;
 import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.Settings;
 import dev.ordinal.consensus.core.Timing;
@@ -51,7 +52,7 @@ class HaltTest {
     try (ReplicaDriver driver =
         start(new FullLog(disk, 3), recovered, new Machine(_ -> {}), threading)) {
       for (int ticket = 1; !halted.isDone(); ticket++) {
-        driver.propose(ticket, List.of(Payload.EMPTY));
+        driver.propose(List.of(new Event.Proposed(ticket, List.of(Payload.EMPTY))));
         Thread.onSpinWait();
       }
       assertThat(halted.get(2, TimeUnit.MINUTES)).isEqualTo(Halt.Reason.STORAGE);

@@ -228,15 +228,15 @@ class PartsTest {
   void aFullLaneRefusesAndTheOtherLaneDoesNot() {
     Inbox inbox = new Inbox(new Quota(4, 100), new Quota(4, 100), 0, 0, () -> {});
     Event request = new Event.Proposed(1, List.of(Payload.EMPTY));
-    assertThat(inbox.offerRequest(request, 99)).isTrue();
-    assertThat(inbox.offerRequest(request, 99)).isTrue();
-    assertThat(inbox.offerRequest(request, 0)).isFalse();
+    assertThat(inbox.offerRequests(List.of(request), 99)).isTrue();
+    assertThat(inbox.offerRequests(List.of(request), 99)).isTrue();
+    assertThat(inbox.offerRequests(List.of(request), 0)).isFalse();
     assertThat(inbox.offerMessage(new Event.PeerLost(2), 0)).isTrue();
 
     List<Event> taken = new ArrayList<>();
     inbox.take(taken, 2);
     assertThat(taken).containsExactly(new Event.PeerLost(2), request);
-    assertThat(inbox.offerRequest(request, 0)).isTrue();
+    assertThat(inbox.offerRequests(List.of(request), 0)).isTrue();
   }
 
   @Test

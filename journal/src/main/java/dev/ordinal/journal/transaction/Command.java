@@ -19,6 +19,25 @@ public sealed interface Command {
     };
   }
 
+  /** Whether it may visit or change any number of keys. */
+  default boolean isOpenEnded() {
+    return switch (this) {
+      case Submit submit -> submit.transaction().isOpenEnded();
+      case Judged judged -> judged.command().isOpenEnded();
+      case Stamped stamped -> stamped.command().isOpenEnded();
+      case RevokeLease _, Tick _ -> true;
+      case Retain _,
+          Configure _,
+          OpenSession _,
+          CloseSession _,
+          GrantLease _,
+          KeepAlive _,
+          Barrier _,
+          Malformed _ ->
+          false;
+    };
+  }
+
   /** How many keys it writes or tests at most, unless it {@linkplain #canAmplify can amplify}. */
   default int namedKeys() {
     return switch (this) {
@@ -142,7 +161,7 @@ public sealed interface Command {
    * @param graceMillis nothing expires for this long after the tick
    */
   record Tick(long since, long elapsedMillis, long graceMillis) implements Command {
-    /** One day; more is measured by more than one tick. */
+    /** One day. The clock of a store that was idle for longer loses the rest. */
     public static final long ELAPSED_MILLIS_MAX = 86_400_000;
 
     public static final long GRACE_MILLIS_MAX = 60_000;

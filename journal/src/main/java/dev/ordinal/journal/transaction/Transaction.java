@@ -130,10 +130,20 @@ public record Transaction(
     return Step.all(steps).stream().anyMatch(Transaction::amplifies);
   }
 
-  private static boolean readsState(Operation operation) {
+  /** Whether it deletes or tests a range, which may have any number of keys. */
+  public boolean isOpenEnded() {
+    return hasOperation(Transaction::deletesMany)
+        || (isConditional()
+            && conditions().anyMatch(each -> each.scope() instanceof Condition.EveryKey));
+  }
+
+  private static boolean deletesMany(Operation operation) {
     return operation instanceof Operation.DeleteRange
-        || operation instanceof Operation.DeleteHolders
-        || operation instanceof Operation.Reallocate;
+        || operation instanceof Operation.DeleteHolders;
+  }
+
+  private static boolean readsState(Operation operation) {
+    return deletesMany(operation) || operation instanceof Operation.Reallocate;
   }
 
   private static boolean amplifies(Step step) {

@@ -16,6 +16,7 @@ import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.server.auth.AuthorizedCall;
 import dev.ordinal.server.auth.Authorizer;
 import dev.ordinal.server.auth.LeaseAccess;
+import dev.ordinal.server.backlog.Waiter;
 import dev.ordinal.server.commit.CommandGroup;
 import dev.ordinal.server.commit.CommitPipeline;
 import dev.ordinal.server.commit.PendingCommit;
@@ -31,7 +32,6 @@ import dev.ordinal.server.read.ReadDeadline;
 import dev.ordinal.server.replica.ReplyBatch;
 import dev.ordinal.server.replica.StoreReplica;
 import dev.ordinal.server.status.ReplicaFacts;
-import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -78,6 +78,11 @@ public final class ReplicaApi implements StoreApi {
   }
 
   @Override
+  public void submitTrusted(Command command, PendingCommit commit) {
+    commits.submitTrusted(command, commit);
+  }
+
+  @Override
   public void submitInternal(
       Command command, Consumer<Outcome> onOutcome, Consumer<RequestAnswer> onNoOutcome) {
     commits.submitInternal(command, onOutcome, onNoOutcome);
@@ -85,8 +90,8 @@ public final class ReplicaApi implements StoreApi {
 
   @Override
   public void write(
-      @Nullable AuthorizedCall author, Command command, Duration timeout, WriteCallback callback) {
-    writes.write(author, command, timeout, callback);
+      @Nullable AuthorizedCall author, Command command, Waiter waiter, WriteCallback callback) {
+    writes.write(author, command, waiter, callback);
   }
 
   @Override

@@ -14,6 +14,7 @@ import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.server.auth.AuthorizedCall;
 import dev.ordinal.server.auth.Authorizer;
+import dev.ordinal.server.backlog.Waiter;
 import dev.ordinal.server.commit.CommandGroup;
 import dev.ordinal.server.commit.CommitPipeline;
 import dev.ordinal.server.commit.PendingCommit;
@@ -24,7 +25,6 @@ import dev.ordinal.server.read.ReadCallback;
 import dev.ordinal.server.read.ReadConsistency;
 import dev.ordinal.server.read.ReadDeadline;
 import dev.ordinal.server.replica.ReplyBatch;
-import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -47,19 +47,25 @@ public interface StoreApi {
   /** Submits other commands for a client, see {@link CommitPipeline#submitCommands}. */
   void submitCommands(@Nullable AuthorizedCall author, CommandGroup group, PendingCommit commit);
 
+  /**
+   * Submits a command of the server itself that waits for its turn, see {@link
+   * CommitPipeline#submitTrusted}.
+   */
+  void submitTrusted(Command command, PendingCommit commit);
+
   /** Submits a command of the server itself, see {@link CommitPipeline#submitInternal}. */
   void submitInternal(
       Command command, Consumer<Outcome> onOutcome, Consumer<RequestAnswer> onNoOutcome);
 
   /**
    * Writes on any replica: a follower forwards the write to the leader, which checks the author's
-   * rights and quotas. A write that surely had no effect is repeated until {@code timeout}, and
-   * none is applied twice. The {@code submit} methods work only on the leader.
+   * rights and quotas. A write that surely had no effect is repeated until the deadline, and none
+   * is applied twice. The {@code submit} methods work only on the leader.
    *
    * @param command a transaction; a grant, revocation or renewal of leases; or a compaction mark
    */
   void write(
-      @Nullable AuthorizedCall author, Command command, Duration timeout, WriteCallback callback);
+      @Nullable AuthorizedCall author, Command command, Waiter waiter, WriteCallback callback);
 
   /**
    * Keeps the present snapshot and all later ones readable, until the pin is closed. Take it before

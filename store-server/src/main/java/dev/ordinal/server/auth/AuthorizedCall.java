@@ -2,9 +2,11 @@ package dev.ordinal.server.auth;
 
 import dev.ordinal.server.access.Demand;
 import dev.ordinal.server.access.RequiredRight;
+import dev.ordinal.server.backlog.Sender;
 import dev.ordinal.server.error.RequestFailure;
 import java.util.Collection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A running call, with its caller and the rights that it needs. It can be ended at any time. */
 public final class AuthorizedCall {
@@ -27,6 +29,11 @@ public final class AuthorizedCall {
     this.who = who;
     this.method = method;
     this.call = call;
+  }
+
+  /** Who shares the store as {@code author} on {@code connection}. */
+  public static Sender sender(@Nullable AuthorizedCall author, long connection) {
+    return new Sender(author == null ? "" : author.who.name(), connection);
   }
 
   public Principal who() {

@@ -23,6 +23,9 @@ final class Stopwatch {
   /** A tick processes all renewals since the last one. This limit keeps that work small. */
   private static final int UNSETTLED_MAX = 256;
 
+  private static final long MEASURED_NANOS_MAX =
+      TimeUnit.MILLISECONDS.toNanos(Command.Tick.ELAPSED_MILLIS_MAX);
+
   private static final long NOT_MEASURING = -1;
 
   private final Pace pace;
@@ -65,7 +68,8 @@ final class Stopwatch {
       tickedOrder = 0;
       return null;
     }
-    measuredNanos += gap;
+    // One tick must carry all of it: a second one would count idle time against a new lease.
+    measuredNanos = Math.min(measuredNanos + gap, MEASURED_NANOS_MAX);
     return proposed == null && isDue(now) ? propose() : null;
   }
 
@@ -108,8 +112,7 @@ final class Stopwatch {
   }
 
   private Command.Tick propose() {
-    long elapsed = Math.min(measuredMillis(), Command.Tick.ELAPSED_MILLIS_MAX);
-    proposed = new Command.Tick(mark, elapsed, first ? pace.grace().toMillis() : 0);
+    proposed = new Command.Tick(mark, measuredMillis(), first ? pace.grace().toMillis() : 0);
     return proposed;
   }
 

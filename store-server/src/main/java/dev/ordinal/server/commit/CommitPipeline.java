@@ -21,6 +21,8 @@ import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.server.auth.AuthorizedCall;
 import dev.ordinal.server.auth.Authorizer;
 import dev.ordinal.server.auth.IdentityQuotas;
+import dev.ordinal.server.backlog.Sender;
+import dev.ordinal.server.backlog.Waiter;
 import dev.ordinal.server.disk.WriteGate;
 import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.RequestFailure;
@@ -29,7 +31,9 @@ import dev.ordinal.server.replica.ReplyBatch;
 import dev.ordinal.server.replica.SlotProposal;
 import dev.ordinal.server.replica.StoreReplica;
 import dev.ordinal.server.wire.CommitFrames;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -47,15 +51,24 @@ public final class CommitPipeline {
   private final Features features;
   private final TransactionGate gate;
   private final Precheck precheck;
+  private final LeaseHazards hazards;
+  private final Renewals renewals;
 
+  /** {@code renewing} is a thread that may read the disk, and that nothing else delays. */
   public CommitPipeline(
-      StoreReplica replica, Authorizer access, WriteGate disks, Features features) {
+      StoreReplica replica,
+      Authorizer access,
+      WriteGate disks,
+      Features features,
+      ScheduledExecutorService renewing) {
     this.replica = replica;
     this.access = access;
     this.disks = disks;
     this.features = features;
     this.gate = new TransactionGate(replica.journal(), access);
     this.precheck = new Precheck(replica);
+    this.hazards = new LeaseHazards(replica);
+    this.renewals = new Renewals(this::proposeUrgently, hazards, renewing);
   }
 
   /**
@@ -67,7 +80,8 @@ public final class CommitPipeline {
   public void submit(@Nullable AuthorizedCall author, Payload transaction, PendingCommit commit) {
     CheckedCommand checked = admit(author, transaction, commit);
     if (checked != null) {
-      propose(author, SlotProposal.of(checked.encoded(), checked.submit()), commit);
+      propose(
+          author, SlotProposal.of(checked.encoded(), checked.submit()), commit.waiter(), commit);
     }
   }
 
@@ -86,10 +100,12 @@ public final class CommitPipeline {
   public void submitCommands(
       @Nullable AuthorizedCall author, CommandGroup group, PendingCommit commit) {
     SlotProposal proposal = new SlotProposal();
+    List<Command> commands = new ArrayList<>();
     try {
       for (Payload command : group.commands()) {
         Payload judged = judgedAt(command, group.authorizedAt());
-        proposal.add(judged, wellFormed(CommandCodec.decode(judged.bytes())));
+        commands.add(wellFormed(CommandCodec.decode(judged.bytes())));
+        proposal.add(judged, commands.getLast());
       }
       IdentityQuotas.Amounts wanted =
           group
@@ -101,22 +117,47 @@ public final class CommitPipeline {
       commit.onRejected(failure);
       return;
     }
-    propose(author, proposal, commit);
+    ProposalCallback callback = commit;
+    for (Command command : commands) {
+      callback = hazards.watch(command, callback);
+    }
+    propose(author, proposal, commit.waiter().as(commit.waiter().sender().aside()), callback);
+  }
+
+  /** Submits a command of the server itself, which waits for its turn. No access rule applies. */
+  public void submitTrusted(Command command, PendingCommit commit) {
+    Outcome known = precheck.outcomeOf(command);
+    if (known == null) {
+      propose(null, proposalOf(command), commit.waiter(), hazards.watch(command, commit));
+    } else {
+      commit.onOutcome(known);
+    }
   }
 
   /**
-   * Submits a command of the server itself, such as a clock tick. No access rule and no quota
-   * applies. One of the callbacks runs once, and must not block.
+   * Submits a command of the server itself, such as a clock tick, or a renewal that the caller has
+   * authorized. It overtakes all waiting work, and no access rule and no quota applies. One of the
+   * callbacks runs once, and must not block.
    */
   public void submitInternal(
       Command command, Consumer<Outcome> onOutcome, Consumer<RequestAnswer> onNoOutcome) {
     Outcome known = precheck.outcomeOf(command);
     if (known != null) {
       onOutcome.accept(known);
-      return;
+    } else if (command instanceof Command.KeepAlive renewal) {
+      renewals.renew(renewal, onOutcome, onNoOutcome);
+    } else {
+      renewals.flush();
+      proposeUrgently(command, hazards.watch(command, new Internal(onOutcome, onNoOutcome)));
     }
-    Payload encoded = Payload.wrap(CommandEncoder.encode(command));
-    propose(null, SlotProposal.of(encoded, command), new Internal(onOutcome, onNoOutcome));
+  }
+
+  private void proposeUrgently(Command command, ProposalCallback callback) {
+    propose(null, proposalOf(command), Waiter.within(Sender.STORE, System.nanoTime()), callback);
+  }
+
+  private static SlotProposal proposalOf(Command command) {
+    return SlotProposal.of(Payload.wrap(CommandEncoder.encode(command)), command);
   }
 
   /**
@@ -222,10 +263,14 @@ public final class CommitPipeline {
   }
 
   /** Adds the time, the caller and what the feature level needs. */
-  void propose(@Nullable AuthorizedCall author, SlotProposal proposal, ProposalCallback callback) {
+  void propose(
+      @Nullable AuthorizedCall author,
+      SlotProposal proposal,
+      Waiter waiter,
+      ProposalCallback callback) {
     String caller = author == null || author.who().isNobody() ? "" : author.who().name();
     proposal.stamp(new Stamp(Math.max(0, System.currentTimeMillis()), caller));
-    replica.propose(proposal, features.prependTo(proposal, callback));
+    replica.propose(proposal, waiter, features.prependTo(proposal, callback));
   }
 
   private record Internal(Consumer<Outcome> onOutcome, Consumer<RequestAnswer> onNoOutcome)

@@ -4,6 +4,7 @@ import dev.ordinal.consensus.core.RequestAnswer;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.server.auth.IdentityQuotas;
+import dev.ordinal.server.backlog.Waiter;
 import dev.ordinal.server.error.RequestFailure;
 import dev.ordinal.server.replica.ProposalCallback;
 import dev.ordinal.server.replica.ReplyBatch;
@@ -21,6 +22,9 @@ import java.util.List;
  */
 public abstract class PendingCommit implements ProposalCallback {
   private IdentityQuotas.Reservation reservation = IdentityQuotas.Reservation.NONE;
+
+  /** Who waits for it. */
+  protected abstract Waiter waiter();
 
   /**
    * Offers the decoded transaction, before any result. Keep only what the reply needs: a decoded

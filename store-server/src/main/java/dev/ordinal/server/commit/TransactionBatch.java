@@ -12,8 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Independent transactions of one client that arrived together. They are proposed together, so they
- * share a slot and one hand-over to the consensus thread. For one thread, and for one use.
+ * Independent transactions of one client that arrived together. Those of one waiter are proposed
+ * together, so they share a slot and one hand-over to the consensus thread. For one thread, and for
+ * one use.
  */
 public final class TransactionBatch {
   private final CommitPipeline pipeline;
@@ -36,13 +37,17 @@ public final class TransactionBatch {
     if (checked == null) {
       return;
     }
-    if (!proposal.hasRoom(checked.encoded())) {
+    if (!proposal.hasRoom(checked.encoded()) || !hasSameWaiter(commit)) {
       propose();
       proposal = new SlotProposal();
       waiting = new ArrayList<>();
     }
     proposal.add(checked.encoded(), checked.submit());
     waiting.add(commit);
+  }
+
+  private boolean hasSameWaiter(PendingCommit commit) {
+    return waiting.isEmpty() || waiting.getFirst().waiter() == commit.waiter();
   }
 
   /** Proposes the queued transactions, and sends the replies that are known already. */
@@ -54,7 +59,7 @@ public final class TransactionBatch {
   }
 
   private void propose() {
-    pipeline.propose(author, proposal, new Proposed(waiting, replies));
+    pipeline.propose(author, proposal, waiting.getFirst().waiter(), new Proposed(waiting, replies));
   }
 
   /** Hands each transaction of one proposal its result. */

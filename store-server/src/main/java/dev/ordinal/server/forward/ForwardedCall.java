@@ -7,14 +7,21 @@ import dev.ordinal.proto.peer.v1.ForwardedResult;
 import dev.ordinal.proto.peer.v1.ForwardedWrite;
 import dev.ordinal.proto.peer.v1.ForwardedWrites;
 import dev.ordinal.proto.peer.v1.Hello;
+import dev.ordinal.server.auth.AuthorizedCall;
+import dev.ordinal.server.backlog.Sender;
+import dev.ordinal.server.backlog.Waiter;
 import dev.ordinal.server.net.NodesOnly;
 import dev.ordinal.server.peer.ForwardingPort;
 import dev.ordinal.server.replica.StoreReplica;
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +34,11 @@ final class ForwardedCall implements StreamObserver<ForwardRequest> {
   private final LeaderWrites leader;
   private final StreamObserver<ForwardReply> replies;
   private final String certificateName = NodesOnly.callerName();
+
+  private final BooleanSupplier isGone = Context.current()::isCancelled;
+
+  /** Sets the follower's connections apart from those of other replicas. */
+  private final long connections = ThreadLocalRandom.current().nextLong();
 
   private @Nullable Hello hello;
   private List<ForwardedResult> unsent = new ArrayList<>();
@@ -54,9 +66,9 @@ final class ForwardedCall implements StreamObserver<ForwardRequest> {
       return;
     }
     for (ForwardedWrites batch : request.getBatchesList()) {
+      AuthorizedCall author = batch.hasCaller() ? ForwardingCodec.decode(batch.getCaller()) : null;
       leader.submit(
-          batch.hasCaller() ? ForwardingCodec.decode(batch.getCaller()) : null,
-          batch.getWritesList().stream().map(this::toWrite).toList());
+          author, batch.getWritesList().stream().map(write -> toWrite(author, write)).toList());
     }
   }
 
@@ -84,11 +96,17 @@ final class ForwardedCall implements StreamObserver<ForwardRequest> {
     return true;
   }
 
-  private Write toWrite(ForwardedWrite write) {
+  private Write toWrite(@Nullable AuthorizedCall author, ForwardedWrite write) {
     long id = write.getId();
+    long timeoutNanos =
+        write.hasTimeoutMillis()
+            ? TimeUnit.MILLISECONDS.toNanos(write.getTimeoutMillis())
+            : Waiter.USUAL_TIMEOUT.toNanos();
+    Sender sender = AuthorizedCall.sender(author, connections + write.getConnection());
     return new Write(
         Payload.wrap(write.getCommand().toByteArray()),
         write.getIsTransaction(),
+        Waiter.of(sender, System.nanoTime(), timeoutNanos, isGone),
         result -> answer(ForwardingCodec.encode(id, result)));
   }
 

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,6 +52,10 @@ final class LeaderLink {
   private final BiConsumer<PendingWrite, WriteResult> results;
 
   private final Queue<PendingWrite> queued = new ArrayDeque<>();
+
+  /** These go first, and may exceed the window by half. */
+  private final Queue<PendingWrite> light = new ArrayDeque<>();
+
   private final Map<Long, PendingWrite> sent = new HashMap<>();
   private long sentBytes;
   private long lastId;
@@ -90,7 +95,7 @@ final class LeaderLink {
 
   /** Whether no write waits for a result. */
   synchronized boolean isIdle() {
-    return sent.isEmpty() && queued.isEmpty();
+    return sent.isEmpty() && queued.isEmpty() && light.isEmpty();
   }
 
   /** Writes that are queued before the event loop's next turn travel in one message. */
@@ -99,7 +104,7 @@ final class LeaderLink {
     synchronized (this) {
       refused = refusal;
       if (refused == null) {
-        queued.add(write);
+        (write.isLight() ? light : queued).add(write);
         flushSoon();
         return;
       }
@@ -108,7 +113,7 @@ final class LeaderLink {
   }
 
   private void flushSoon() {
-    if (!flushDue && !queued.isEmpty()) {
+    if (!flushDue) {
       flushDue = true;
       loop.execute(this::flush);
     }
@@ -116,7 +121,7 @@ final class LeaderLink {
 
   private synchronized void flush() {
     flushDue = false;
-    while (greeted && !queued.isEmpty() && hasRoom()) {
+    while (greeted && canSend()) {
       ForwardRequest request = nextMessage();
       if (request.getBatchesCount() > 0) {
         figures.add(WriteFigures.Event.BATCH);
@@ -125,8 +130,10 @@ final class LeaderLink {
     }
   }
 
-  private boolean hasRoom() {
-    return sent.size() < SENT_MAX && sentBytes < SENT_BYTES_MAX;
+  private boolean canSend() {
+    return light.isEmpty()
+        ? !queued.isEmpty() && sent.size() < SENT_MAX && sentBytes < SENT_BYTES_MAX
+        : sent.size() < SENT_MAX * 3 / 2 && sentBytes < SENT_BYTES_MAX * 3 / 2;
   }
 
   private ForwardRequest nextMessage() {
@@ -134,8 +141,9 @@ final class LeaderLink {
     ForwardedWrites.Builder batch = null;
     AuthorizedCall author = null;
     long full = sentBytes + MESSAGE_BYTES;
-    while (!queued.isEmpty() && hasRoom() && sentBytes < full) {
-      PendingWrite write = queued.remove();
+    long now = System.nanoTime();
+    while (canSend() && sentBytes < full) {
+      PendingWrite write = (light.isEmpty() ? queued : light).remove();
       if (!write.begin()) {
         continue;
       }
@@ -153,7 +161,11 @@ final class LeaderLink {
           .addWritesBuilder()
           .setId(lastId)
           .setCommand(UnsafeByteOperations.unsafeWrap(write.command().bytes()))
-          .setIsTransaction(write.isTransaction());
+          .setIsTransaction(write.isTransaction())
+          .setConnection(write.waiter().sender().connection())
+          .setTimeoutMillis(
+              (int)
+                  TimeUnit.NANOSECONDS.toMillis(Math.max(0, write.waiter().deadlineNanos() - now)));
     }
     return request.build();
   }
@@ -169,6 +181,7 @@ final class LeaderLink {
   /** Frees the queued writes that have timed out. */
   synchronized void dropAnswered() {
     queued.removeIf(PendingWrite::isAnswered);
+    light.removeIf(PendingWrite::isAnswered);
   }
 
   /** Takes no more writes, and returns the queued ones. Those that were sent still get results. */
@@ -180,7 +193,9 @@ final class LeaderLink {
     List<PendingWrite> unsent;
     synchronized (this) {
       refusal = why;
-      unsent = List.copyOf(queued);
+      unsent = new ArrayList<>(light);
+      unsent.addAll(queued);
+      light.clear();
       queued.clear();
     }
     unsent.forEach(write -> results.accept(write, new WriteResult.Failed(why)));

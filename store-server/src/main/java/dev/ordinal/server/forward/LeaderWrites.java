@@ -14,6 +14,7 @@ import dev.ordinal.server.auth.AuthorizedCall;
 import dev.ordinal.server.auth.Authorizer;
 import dev.ordinal.server.auth.IdentityQuotas;
 import dev.ordinal.server.auth.LeaseAccess;
+import dev.ordinal.server.backlog.Waiter;
 import dev.ordinal.server.commit.CommandGroup;
 import dev.ordinal.server.commit.CommitPipeline;
 import dev.ordinal.server.commit.PendingCommit;
@@ -56,7 +57,7 @@ final class LeaderWrites {
     this.leases = new LeaseAccess(replica.journal(), access);
   }
 
-  /** Submits independent writes of one author. Its transactions share a proposal. */
+  /** Submits independent writes of one author. The transactions of a waiter share a proposal. */
   void submit(@Nullable AuthorizedCall author, List<Write> writes) {
     TransactionBatch batch = commits.batch(author, ReplyBatch.NONE);
     for (Write write : writes) {
@@ -127,6 +128,11 @@ final class LeaderWrites {
 
     Reply(Write write) {
       this.write = write;
+    }
+
+    @Override
+    protected Waiter waiter() {
+      return write.waiter();
     }
 
     @Override

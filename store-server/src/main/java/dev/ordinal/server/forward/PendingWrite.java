@@ -5,6 +5,7 @@ import dev.ordinal.consensus.entry.Payload;
 import dev.ordinal.journal.codec.CommandEncoder;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.server.auth.AuthorizedCall;
+import dev.ordinal.server.backlog.Waiter;
 import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.ForwardingErrors;
 import dev.ordinal.server.error.RequestFailure;
@@ -21,13 +22,19 @@ final class PendingWrite {
   private static final Backoff AFTER_OVERLOAD =
       new Backoff(Duration.ofMillis(20), Duration.ofMillis(500));
 
+  /** A write is light if it is small, and its connection has only a few pending. */
+  private static final int LIGHT_BYTES_MAX = 4 << 10;
+
+  private static final int LIGHT_MAX = 4;
+
   private final @Nullable AuthorizedCall author;
   private final Payload command;
   private final boolean isTransaction;
   private final boolean isRenewal;
-  private final long deadlineNanos;
+  private final Waiter waiter;
   private final WriteCallback callback;
 
+  private volatile boolean isLight;
   private State state = State.WAITING;
   private @Nullable RequestFailure lastFailure;
   private int overloads;
@@ -41,15 +48,12 @@ final class PendingWrite {
   }
 
   PendingWrite(
-      @Nullable AuthorizedCall author,
-      Command command,
-      long deadlineNanos,
-      WriteCallback callback) {
+      @Nullable AuthorizedCall author, Command command, Waiter waiter, WriteCallback callback) {
     this.author = author;
     this.command = Payload.wrap(CommandEncoder.encode(command));
     this.isTransaction = command instanceof Command.Submit;
     this.isRenewal = command instanceof Command.KeepAlive;
-    this.deadlineNanos = deadlineNanos;
+    this.waiter = waiter;
     this.callback = callback;
   }
 
@@ -70,12 +74,28 @@ final class PendingWrite {
     return isRenewal;
   }
 
+  Waiter waiter() {
+    return waiter;
+  }
+
+  /**
+   * Whether it goes before the writes of busy connections, and may exceed their limits a little.
+   */
+  boolean isLight() {
+    return isLight;
+  }
+
+  /** Call it before the write is routed. */
+  void countAs(int pendingOfSender) {
+    isLight = command.length() <= LIGHT_BYTES_MAX && (isRenewal || pendingOfSender <= LIGHT_MAX);
+  }
+
   WriteCallback callback() {
     return callback;
   }
 
   boolean isOverdue(long nowNanos) {
-    return nowNanos - deadlineNanos >= 0;
+    return nowNanos - waiter.deadlineNanos() >= 0;
   }
 
   /** Begins an attempt. Returns false if the write was answered, and must not be sent. */

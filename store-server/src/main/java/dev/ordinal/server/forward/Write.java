@@ -1,6 +1,7 @@
 package dev.ordinal.server.forward;
 
 import dev.ordinal.consensus.entry.Payload;
+import dev.ordinal.server.backlog.Waiter;
 import java.util.function.Consumer;
 
 /**
@@ -8,6 +9,7 @@ import java.util.function.Consumer;
  *
  * @param command an encoded {@code Command} message
  * @param isTransaction saves decoding the command twice
+ * @param waiter who waits for it
  * @param result called once; must not block
  */
-record Write(Payload command, boolean isTransaction, Consumer<WriteResult> result) {}
+record Write(Payload command, boolean isTransaction, Waiter waiter, Consumer<WriteResult> result) {}

@@ -50,11 +50,15 @@ public final class WriteFigures {
     Objects.requireNonNull(events.get(event)).increment();
   }
 
-  /** Counts a pending write of {@code bytes}. Returns false if there is no space for it. */
-  boolean reserve(int bytes) {
+  /**
+   * Counts a pending write of {@code bytes}. Returns false if there is no space for it. A light
+   * write may exceed both limits by a quarter.
+   */
+  boolean reserve(int bytes, boolean isLight) {
     int count = pending.incrementAndGet();
     long size = pendingBytes.addAndGet(bytes);
-    if (count <= PENDING_MAX && size <= PENDING_BYTES_MAX) {
+    int quarters = isLight ? 5 : 4;
+    if (count <= PENDING_MAX / 4 * quarters && size <= PENDING_BYTES_MAX / 4 * quarters) {
       return true;
     }
     release(bytes);

@@ -1,11 +1,15 @@
 package dev.ordinal.server.forward;
 
+import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.Multiset;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Origin;
 import dev.ordinal.server.auth.AuthorizedCall;
 import dev.ordinal.server.auth.Authorizer;
+import dev.ordinal.server.backlog.Sender;
+import dev.ordinal.server.backlog.Waiter;
 import dev.ordinal.server.commit.CommitPipeline;
 import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.Errors;
@@ -13,7 +17,6 @@ import dev.ordinal.server.error.RequestFailure;
 import dev.ordinal.server.peer.ForwardingPort;
 import dev.ordinal.server.replica.StoreReplica;
 import dev.ordinal.server.replica.Watermark;
-import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -44,6 +47,9 @@ public final class WriteRouter implements AutoCloseable {
   private final LeaderLinks links;
 
   private final Set<PendingWrite> pending = ConcurrentHashMap.newKeySet();
+
+  /** The senders of the pending writes. */
+  private final Multiset<Sender> senders = ConcurrentHashMultiset.create();
 
   /** The pending writes that the next sweep tries again. */
   private final Queue<PendingWrite> parked = new ConcurrentLinkedQueue<>();
@@ -96,10 +102,11 @@ public final class WriteRouter implements AutoCloseable {
 
   /** See {@code StoreApi.write}. */
   public void write(
-      @Nullable AuthorizedCall author, Command command, Duration timeout, WriteCallback callback) {
-    PendingWrite write =
-        new PendingWrite(author, command, System.nanoTime() + timeout.toNanos(), callback);
-    if (!figures.reserve(write.command().length())) {
+      @Nullable AuthorizedCall author, Command command, Waiter waiter, WriteCallback callback) {
+    PendingWrite write = new PendingWrite(author, command, waiter, callback);
+    write.countAs(senders.add(waiter.sender(), 1) + 1);
+    if (!figures.reserve(write.command().length(), write.isLight())) {
+      senders.remove(waiter.sender());
       callback
           .failed()
           .accept(Errors.overloaded("writes", figures.pending(), WriteFigures.PENDING_MAX));
@@ -122,7 +129,11 @@ public final class WriteRouter implements AutoCloseable {
       links.send(leader, write);
     } else if (write.begin()) {
       Write attempt =
-          new Write(write.command(), write.isTransaction(), result -> onResult(write, result));
+          new Write(
+              write.command(),
+              write.isTransaction(),
+              write.waiter(),
+              result -> onResult(write, result));
       local.submit().accept(write.author(), List.of(attempt));
     }
   }
@@ -188,6 +199,7 @@ public final class WriteRouter implements AutoCloseable {
   /** A failure to answer one client must not affect the others, or stop the apply thread. */
   private void finish(PendingWrite write, Runnable answer) {
     pending.remove(write);
+    senders.remove(write.waiter().sender());
     figures.release(write.command().length());
     try {
       answer.run();

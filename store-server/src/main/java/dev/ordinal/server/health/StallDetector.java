@@ -2,6 +2,7 @@ package dev.ordinal.server.health;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -10,10 +11,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Its patience grows with the time that the store has lately needed to decide an entry. That is
  * the pace of the majority's disks, so a replica may be as slow as the others, but not much slower.
+ * Work is no stall: the time that a thread spends computing on one long slot or record does not
+ * count.
  */
 public final class StallDetector {
   /** The patience on a fast store. It outlasts an ordinary election. */
   static final Duration PATIENCE_MIN = Duration.ofSeconds(2);
+
+  /** The name of the thread that applies slots. */
+  public static final String APPLY = "apply";
 
   /** An entry may wait for earlier writes, and an election takes several writes in a row. */
   private static final int DECISIONS_AWAITED = 4;
@@ -23,10 +29,26 @@ public final class StallDetector {
   /** A longer gap between samples is a pause of the whole process, in which nothing could run. */
   private static final long STEP_NANOS_MAX = Duration.ofSeconds(1).toNanos();
 
+  /** A thread that works on one thing for longer is in an endless loop. */
+  private static final long WORK_NANOS_MAX = Duration.ofMinutes(1).toNanos();
+
   private final long restNanos;
   private final SlotAges undecided = new SlotAges();
   private final SlotAges unapplied = new SlotAges();
+
+  /** The same slots on {@link #lagClockNanos}. */
+  private final SlotAges lagging = new SlotAges();
+
   private final Map<String, Long> turnedNanos = new TreeMap<>();
+
+  /** For each thread, when it last made a turn or worked. */
+  private final Map<String, Long> movedNanos = new TreeMap<>();
+
+  /** A clock that stands still while the replica works on a long slot. */
+  private long lagClockNanos;
+
+  private long slotBeganNanos;
+  private boolean isApplying;
   private Sample last;
   private long nowNanos;
   private long ledNanos;
@@ -43,6 +65,8 @@ public final class StallDetector {
    * @param decided the last slot that it knows to be decided, whether or not it has that slot
    * @param applied the last slot that readers see
    * @param turns for each thread that streams depend on, a count that grows while the thread runs
+   * @param working those of these threads, and {@link #APPLY}, that have used a processor since the
+   *     last sample
    */
   public record Sample(
       boolean leads,
@@ -50,7 +74,8 @@ public final class StallDetector {
       long logged,
       long decided,
       long applied,
-      Map<String, Long> turns) {}
+      Map<String, Long> turns,
+      Set<String> working) {}
 
   /** {@code rest} is the longest time that an idle thread takes for a turn. */
   public StallDetector(Sample first, Duration rest) {
@@ -61,7 +86,9 @@ public final class StallDetector {
   /** Takes the next sample, which is {@code elapsed} newer than the last one. */
   public Health next(Sample sample, Duration elapsed) {
     notePace(sample);
-    nowNanos += Math.min(elapsed.toNanos(), STEP_NANOS_MAX);
+    long step = Math.min(elapsed.toNanos(), STEP_NANOS_MAX);
+    nowNanos += step;
+    noteWork(sample, step);
     noteChanges(sample);
     last = sample;
     long patience = PATIENCE_MIN.toNanos() + DECISIONS_AWAITED * decisionNanos;
@@ -71,6 +98,19 @@ public final class StallDetector {
         Duration.ofNanos(unapplied.oldestNanos(nowNanos)),
         Duration.ofNanos(patience),
         stall(patience));
+  }
+
+  /** Whether the replica has spent the time before the last sample working on a single slot. */
+  public boolean isApplying() {
+    return isApplying;
+  }
+
+  private void noteWork(Sample sample, long stepNanos) {
+    boolean isSameSlot = sample.applied == last.applied && sample.applied < sample.decided;
+    slotBeganNanos = isSameSlot ? slotBeganNanos : nowNanos;
+    isApplying =
+        isSameSlot && sample.working.contains(APPLY) && nowNanos - slotBeganNanos < WORK_NANOS_MAX;
+    lagClockNanos += isApplying ? 0 : stepNanos;
   }
 
   /** An entry that has waited for an election says nothing about the disks. */
@@ -88,12 +128,17 @@ public final class StallDetector {
   private void noteChanges(Sample sample) {
     undecided.update(sample.decided, sample.logged, nowNanos);
     unapplied.update(sample.applied, sample.decided, nowNanos);
+    lagging.update(sample.applied, sample.decided, lagClockNanos);
     ledNanos = sample.leader != 0 ? nowNanos : ledNanos;
     leaderChangedNanos = sample.leader != last.leader ? nowNanos : leaderChangedNanos;
-    appliedNanos = sample.applied != last.applied ? nowNanos : appliedNanos;
+    appliedNanos = sample.applied != last.applied ? lagClockNanos : appliedNanos;
     sample.turns.forEach((thread, turns) -> {
       if (!turnedNanos.containsKey(thread) || !turns.equals(last.turns.get(thread))) {
         turnedNanos.put(thread, nowNanos);
+      }
+      long still = nowNanos - turnedNanos.getOrDefault(thread, nowNanos);
+      if (still == 0 || (sample.working.contains(thread) && still < WORK_NANOS_MAX)) {
+        movedNanos.put(thread, nowNanos);
       }
     });
   }
@@ -104,8 +149,8 @@ public final class StallDetector {
    * keep attracting clients and dropping them.
    */
   private boolean isBehind(long patience) {
-    long lag = unapplied.oldestNanos(nowNanos);
-    boolean applies = nowNanos - appliedNanos < patience;
+    long lag = lagging.oldestNanos(lagClockNanos);
+    boolean applies = lagClockNanos - appliedNanos < patience;
     if (applies && last.leads) {
       return false;
     }
@@ -117,7 +162,7 @@ public final class StallDetector {
 
   /** A hung thread comes first, because the rest of the sample may then be outdated. */
   private @Nullable Stall stall(long patience) {
-    for (Map.Entry<String, Long> thread : turnedNanos.entrySet()) {
+    for (Map.Entry<String, Long> thread : movedNanos.entrySet()) {
       long still = nowNanos - thread.getValue();
       if (still >= patience + restNanos) {
         return new Stall(

@@ -116,6 +116,11 @@ public final class FeatureGate implements Features {
   /** Hides the outcome of the prepended command from {@code caller}. */
   private record AfterRise(Runnable release, ProposalCallback caller) implements ProposalCallback {
     @Override
+    public void onDecided() {
+      caller.onDecided();
+    }
+
+    @Override
     public ReplyBatch onApplied(List<Outcome> outcomes) {
       release.run();
       return caller.onApplied(outcomes.subList(1, outcomes.size()));

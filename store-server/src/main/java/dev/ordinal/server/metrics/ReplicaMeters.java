@@ -10,11 +10,13 @@ import dev.ordinal.journal.backup.BackupHolds;
 import dev.ordinal.journal.retention.Hold;
 import dev.ordinal.journal.settings.LastBackup;
 import dev.ordinal.journal.state.Head;
+import dev.ordinal.server.backlog.Dropped;
 import dev.ordinal.server.disk.WriteGate;
 import dev.ordinal.server.health.Health;
 import dev.ordinal.server.memory.Ledger;
 import dev.ordinal.server.outbound.Outbound;
 import dev.ordinal.server.quota.DiskSpace;
+import dev.ordinal.server.replica.Admission;
 import dev.ordinal.server.replica.CommitCounters;
 import dev.ordinal.server.replica.RefusalKind;
 import dev.ordinal.server.replica.StoreReplica;
@@ -239,7 +241,22 @@ final class ReplicaMeters {
   }
 
   private void log(LogStore log) {
-    ofView("ordinal.queue.commands", "Commands waiting to be logged", ReplicaView::queuedCommands);
+    Admission queue = replica.admission();
+    ofView(
+        "ordinal.queue.commands",
+        "Commands waiting to be logged",
+        view -> view.queuedCommands() + queue.waitingCommands());
+    gauge(
+        "ordinal.queue.work.seconds",
+        "Estimated time to work off the commands that wait for their turn",
+        () -> queue.waitingWork().toNanos() / 1e9);
+    for (Dropped reason : Dropped.values()) {
+      counter(
+          "ordinal.queue.dropped",
+          "Commands that were refused instead of waiting longer",
+          () -> queue.dropped(reason),
+          Tag.of("reason", label(reason)));
+    }
     ofView("ordinal.log.open.groups", "Log writes in flight", ReplicaView::openGroups);
     counter("ordinal.log.entries", "Entries appended", () -> log.figures().entries());
     counter(

@@ -69,6 +69,11 @@ public final class CallFlow {
     return CURRENT.get();
   }
 
+  /** The flow of {@code call}. */
+  public static CallFlow of(Context call) {
+    return CURRENT.get(call);
+  }
+
   Context within(Context context) {
     return context.withValue(CURRENT, this);
   }

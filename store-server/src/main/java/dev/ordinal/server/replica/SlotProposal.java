@@ -8,6 +8,7 @@ import dev.ordinal.journal.codec.StampCodec;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Stamp;
 import dev.ordinal.journal.transaction.Transaction;
+import dev.ordinal.server.backlog.Work;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,8 +26,12 @@ public final class SlotProposal {
   /** Another command can grow by this many times its size. */
   private static final long GROWTH = 9;
 
+  /** A proposal is the unit of fairness, so it takes no further command at this nominal cost. */
+  private static final long NANOS_MAX = 1_000_000;
+
   private final List<Payload> encoded = new ArrayList<>();
   private final List<Command> commands = new ArrayList<>();
+  private Work work = Work.NONE;
   private long bytes;
   private long decodedBytes;
 
@@ -37,28 +42,36 @@ public final class SlotProposal {
     return proposal;
   }
 
-  /** Whether {@code next} fits in as well. */
+  /** Whether {@code next} fits in as well. Nothing follows an open-ended command. */
   public boolean hasRoom(Payload next) {
-    return encoded.isEmpty() || ROOM.admit(encoded.size() + 1, bytes + next.length());
+    return encoded.isEmpty()
+        || (ROOM.admit(encoded.size() + 1, bytes + next.length())
+            && work.nanos() < NANOS_MAX
+            && !work.isOpenEnded());
   }
 
   /** Adds {@code command}, and its decoded form. */
   public void add(Payload command, Command decoded) {
     encoded.add(command);
     commands.add(decoded);
-    bytes += command.length();
-    decodedBytes += command.length();
+    int length = command.length();
+    Transaction transaction =
+        decoded instanceof Command.Submit submit ? submit.transaction() : null;
+    int parts = transaction == null ? 0 : transaction.parts();
+    int pools = transaction == null ? 0 : transaction.namedPools();
+    work = work.and(NominalCost.of(decoded, length, parts, pools));
+    bytes += length;
+    decodedBytes += length;
     decodedBytes +=
-        decoded instanceof Command.Submit submit && !submit.transaction().isConditional()
-            ? objectBytes(submit.transaction(), command.length())
-            : GROWTH * command.length();
+        transaction != null && !transaction.isConditional()
+            ? objectBytes(parts, pools, length)
+            : GROWTH * length;
   }
 
   /** Candidates stay in the bytes that the client sent, and so keep all of them alive. */
-  private static long objectBytes(Transaction transaction, int encodedBytes) {
-    int pools = transaction.namedPools();
+  private static long objectBytes(int parts, int pools, int encodedBytes) {
     long demandBytes = pools == 0 ? 0 : DEMAND_BYTES * pools + encodedBytes;
-    return PART_BYTES * (2 + transaction.parts()) + demandBytes;
+    return PART_BYTES * (2 + parts) + demandBytes;
   }
 
   /** Gives the commands so far the time and the caller of their records. Call it once. */
@@ -80,6 +93,10 @@ public final class SlotProposal {
 
   List<Payload> encoded() {
     return encoded;
+  }
+
+  Work work() {
+    return work;
   }
 
   List<Command> commands() {

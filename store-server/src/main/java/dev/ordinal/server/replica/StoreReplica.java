@@ -1,5 +1,6 @@
 package dev.ordinal.server.replica;
 
+import dev.ordinal.consensus.core.Event;
 import dev.ordinal.consensus.core.ReplicaView;
 import dev.ordinal.consensus.core.RequestAnswer;
 import dev.ordinal.consensus.driver.Answers;
@@ -10,10 +11,14 @@ import dev.ordinal.consensus.driver.Freshness;
 import dev.ordinal.consensus.driver.ReplicaDriver;
 import dev.ordinal.consensus.quorum.Configuration;
 import dev.ordinal.journal.Journal;
+import dev.ordinal.server.backlog.Request;
+import dev.ordinal.server.backlog.Waiter;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Connects consensus to the state machine of one replica. All methods are safe from any thread. */
 public final class StoreReplica implements AutoCloseable {
@@ -23,7 +28,9 @@ public final class StoreReplica implements AutoCloseable {
   private final AppliedPosition progress;
   private final Freshness freshness = new Freshness(Clocks.SYSTEM);
   private final AtomicBoolean refreshing = new AtomicBoolean();
+  private final JournalApplier applier;
   private final ReplicaDriver driver;
+  private final Admission admission;
 
   /**
    * Starts consensus, after replaying the decided slots that {@code journal} lacks.
@@ -33,17 +40,43 @@ public final class StoreReplica implements AutoCloseable {
    */
   public StoreReplica(
       Journal journal,
+      Admission.Setup queue,
       Consumer<AppliedSlot> watch,
       BiFunction<Applier, Answers, ReplicaDriver> start) {
     this.journal = journal;
     this.progress = new AppliedPosition(journal.head());
-    this.driver =
-        start.apply(new JournalApplier(journal, tickets, progress, counts, watch), this::answered);
+    this.applier = new JournalApplier(journal, tickets, progress, counts, watch);
+    this.driver = start.apply(applier, this::answered);
+    this.admission = new Admission(queue, driver, progress, this::answered);
+    applier.reportTo(admission);
   }
 
-  /** Hands {@code proposal} to consensus, unchecked. Only {@code CommitPipeline} calls this. */
-  public void propose(SlotProposal proposal, ProposalCallback caller) {
-    driver.propose(tickets.issue(proposal, caller), proposal.encoded());
+  /** Queues {@code proposal} for consensus, unchecked. Only {@code CommitPipeline} calls this. */
+  public void propose(SlotProposal proposal, Waiter waiter, ProposalCallback caller) {
+    Event.Proposed proposed =
+        new Event.Proposed(tickets.issue(proposal, caller), proposal.encoded());
+    admission.offer(new Request(proposed, proposal.work(), waiter));
+  }
+
+  /** The proposals that wait for their turn. */
+  public Admission admission() {
+    return admission;
+  }
+
+  /** Whether a slot is decided and not applied whose commands this replica has not proposed. */
+  public boolean hasForeignSlotsToApply() {
+    return applier.lastForeignSlot() > progress.slots().value();
+  }
+
+  /** The threads whose work brings the slot that is being applied nearer to its end. */
+  public List<Thread> applyingThreads() {
+    return Stream.concat(Stream.of(driver.applyThread()), journal.awaitedThreads().stream())
+        .toList();
+  }
+
+  /** See {@link ReplicaDriver#applying}. */
+  public void noteApplying() {
+    driver.applying();
   }
 
   /**
@@ -125,6 +158,7 @@ public final class StoreReplica implements AutoCloseable {
       case Tickets.Pending.Submitted(int count, _, _, ProposalCallback caller, _) -> {
         counts.notLogged(verdict, count);
         caller.onConsensusFailure(verdict);
+        admission.failed(ticket);
       }
       case Tickets.Pending.Reading(ReadIndexCallback reader, Clocks.Moment asked) ->
           answer(reader, asked, verdict);

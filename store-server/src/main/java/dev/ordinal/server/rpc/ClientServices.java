@@ -24,7 +24,7 @@ import dev.ordinal.server.rpc.call.RpcCall;
 import dev.ordinal.server.rpc.commit.ConflictRows;
 import dev.ordinal.server.rpc.commit.StreamedCommits;
 import dev.ordinal.server.rpc.commit.UnaryCommit;
-import dev.ordinal.server.rpc.lease.KeepAliveBatcher;
+import dev.ordinal.server.rpc.lease.KeepAliveCall;
 import dev.ordinal.server.rpc.lease.LeaseService;
 import dev.ordinal.server.rpc.lease.SessionCalls;
 import dev.ordinal.server.rpc.lease.TraceCalls;
@@ -117,7 +117,7 @@ public final class ClientServices {
             route(LeaseGrpc.getListMethod(), (_, call) -> leases.list(call)),
             stream(
                 LeaseGrpc.getKeepAliveMethod(),
-                new KeepAliveBatcher(store, leaders, access)::open)),
+                replies -> new KeepAliveCall(store, leaders, access, replies))),
         service(
             RetentionGrpc.getServiceDescriptor(),
             route(RetentionGrpc.getShowMethod(), (_, call) -> call.answer(retention.present())),

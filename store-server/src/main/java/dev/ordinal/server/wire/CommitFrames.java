@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class CommitFrames {
   private static final int TRANSACTIONS = lengthDelimited(CommitFrame.TRANSACTIONS_FIELD_NUMBER);
   private static final int RUNS_READ = varint(CommitFrame.RUNS_READ_FIELD_NUMBER);
+  private static final int TIMEOUT = varint(CommitFrame.TIMEOUT_MILLIS_FIELD_NUMBER);
   private static final int TAG = varint(TaggedTransaction.TAG_FIELD_NUMBER);
   private static final int TRANSACTION =
       lengthDelimited(TaggedTransaction.TRANSACTION_FIELD_NUMBER);
@@ -47,14 +48,16 @@ public final class CommitFrames {
    * A frame of transactions.
    *
    * @param runsRead whether the client understands run-length encoded outcomes
+   * @param timeoutMillis how long it waits for them; 0 if it does not say
    */
-  public record Frame(List<Submission> submissions, boolean runsRead) {}
+  public record Frame(List<Submission> submissions, boolean runsRead, long timeoutMillis) {}
 
   /** Throws {@link InvalidProtocolBufferException} if {@code frame} is no {@link CommitFrame}. */
   public static Frame ofFrame(byte[] frame) throws InvalidProtocolBufferException {
     CodedInputStream in = CodedInputStream.newInstance(frame);
     List<Submission> submissions = new ArrayList<>();
     boolean runsRead = false;
+    long timeoutMillis = 0;
     try {
       for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
         if (tag == TRANSACTIONS) {
@@ -63,6 +66,8 @@ public final class CommitFrames {
           in.popLimit(outer);
         } else if (tag == RUNS_READ) {
           runsRead = in.readBool();
+        } else if (tag == TIMEOUT) {
+          timeoutMillis = Integer.toUnsignedLong(in.readUInt32());
         } else {
           skip(in, tag);
         }
@@ -72,7 +77,7 @@ public final class CommitFrames {
     } catch (IOException e) {
       throw new InvalidProtocolBufferException(e);
     }
-    return new Frame(submissions, runsRead);
+    return new Frame(submissions, runsRead, timeoutMillis);
   }
 
   private static Submission submission(CodedInputStream in, byte[] frame) throws IOException {

@@ -28,6 +28,7 @@ final class HealthMonitor implements AutoCloseable {
   private final FeedThread feed;
   private final LiveStreams streams;
   private final StallDetector detector;
+  private final BusyThreads threads = new BusyThreads();
   private final PollThread thread;
   private long sampledNanos = System.nanoTime();
   private volatile Health health = Health.IDLE;
@@ -42,7 +43,8 @@ final class HealthMonitor implements AutoCloseable {
     this.streams = new LiveStreams(() -> health().stall(), replica.progress()::order);
     Duration consensusRest = consensus.tick().multipliedBy(consensus.timing().electionTicksMin());
     this.detector =
-        new StallDetector(sample(), Collections.max(List.of(consensusRest, FeedThread.REST_MAX)));
+        new StallDetector(
+            sample(PERIOD), Collections.max(List.of(consensusRest, FeedThread.REST_MAX)));
     this.thread = new PollThread("health", this::poll, failed);
   }
 
@@ -62,7 +64,11 @@ final class HealthMonitor implements AutoCloseable {
   private Duration poll() {
     long now = System.nanoTime();
     Stall before = health.stall();
-    health = detector.next(sample(), Duration.ofNanos(now - sampledNanos));
+    Duration elapsed = Duration.ofNanos(now - sampledNanos);
+    health = detector.next(sample(elapsed), elapsed);
+    if (detector.isApplying()) {
+      replica.noteApplying();
+    }
     sampledNanos = now;
     streams.poll(now);
     Stall stall = health.stall();
@@ -74,7 +80,7 @@ final class HealthMonitor implements AutoCloseable {
     return PERIOD;
   }
 
-  private StallDetector.Sample sample() {
+  private StallDetector.Sample sample(Duration elapsed) {
     ReplicaView view = replica.consensus();
     return new StallDetector.Sample(
         view.role() == ReplicaView.Role.LEADER,
@@ -85,7 +91,16 @@ final class HealthMonitor implements AutoCloseable {
         Map.of(
             "consensus", replica.driving().turns(),
             "feed", feed.turns(),
-            "pool feed", feed.pools().turns()));
+            "pool feed", feed.pools().turns()),
+        threads.working(
+            Map.of(
+                StallDetector.APPLY,
+                replica.applyingThreads(),
+                "feed",
+                List.of(feed.thread()),
+                "pool feed",
+                List.of(feed.pools().thread())),
+            elapsed));
   }
 
   @Override

@@ -50,6 +50,7 @@ import dev.ordinal.server.peer.PeerIdentity;
 import dev.ordinal.server.peer.PeerNetwork;
 import dev.ordinal.server.peer.RequiredLevel;
 import dev.ordinal.server.read.ReadCoordinator;
+import dev.ordinal.server.replica.Admission;
 import dev.ordinal.server.replica.AppliedSlot;
 import dev.ordinal.server.replica.StoreReplica;
 import dev.ordinal.server.rpc.ClientServices;
@@ -158,12 +159,13 @@ public final class StoreServer implements AutoCloseable {
       states = new StateWatch(config.node().number(), folder.configuration(), restarter, halt);
       peers = opened(PeerNetwork.open(identity, networkStart(), snapshots.service()));
       admission = new NodeAdmission(access, folder.journal(), peers, config);
+      ScheduledExecutorService renewing = timerThread("renewals");
       replica = opened(startReplica());
 
       TlsRequirements.checkClients(config.tls(), AccessFacts.needsCertificates(access));
       WriteGate disks = monitorDisks();
       features = new FeatureGate(replica, peers, required);
-      commits = new CommitPipeline(replica, access, disks, features);
+      commits = new CommitPipeline(replica, access, disks, features, renewing);
       ReadCoordinator reads =
           new ReadCoordinator(replica, new LeaderHints(peers::address), loops.timer());
       WriteRouter writes =
@@ -174,11 +176,7 @@ public final class StoreServer implements AutoCloseable {
           new ReplicaFacts(config, folder, peers, leaderChanges::get, disks, progress::health);
       api = new ReplicaApi(replica, commits, reads, writes, access, facts);
       abdication = new Abdication(replica, facts);
-      metrics.serve(replica, facts, outbound);
-      metrics.writes(writes.figures());
-      metrics.poolWatches(threads.feed().pools());
-      metrics.shareRefusals(AccessFacts.shareRefusals(access));
-      open.push(metrics::stop);
+      startMetrics(facts, writes, threads);
       startUpkeep(facts);
       clientPort =
           opened(clientPort(new ClientServices(api, commits, replica, facts, access, threads)));
@@ -193,6 +191,15 @@ public final class StoreServer implements AutoCloseable {
         .addKeyValue("order", folder.journal().head().order().order())
         .addKeyValue("processors", config.processors())
         .log("serving");
+  }
+
+  private void startMetrics(
+      ReplicaFacts facts, WriteRouter writes, ClientServices.Threads threads) {
+    metrics.serve(replica, facts, outbound);
+    metrics.writes(writes.figures());
+    metrics.poolWatches(threads.feed().pools());
+    metrics.shareRefusals(AccessFacts.shareRefusals(access));
+    open.push(metrics::stop);
   }
 
   /** Opened before the log is replayed, so that liveness probes pass during a long replay. */
@@ -233,8 +240,7 @@ public final class StoreServer implements AutoCloseable {
 
   /** Tasks that may block stay off the event loops. Those of one period share a wake-up. */
   private void startUpkeep(ReplicaFacts facts) {
-    ThreadFactory thread = Thread.ofPlatform().name("upkeep").daemon().factory();
-    ScheduledExecutorService blocking = opened(Executors.newSingleThreadScheduledExecutor(thread));
+    ScheduledExecutorService blocking = timerThread("upkeep");
     TickProposer ticks = new TickProposer(replica, commits);
     Supplier<Duration> keepTime =
         () -> {
@@ -262,6 +268,11 @@ public final class StoreServer implements AutoCloseable {
       Scrubber.Pace pace = new Scrubber.Pace(scrubMib << 20, TimeUnit.HOURS.toMillis(1));
       open.push(new Scrubber(folder.tables(), pace, restarter::restartToRepair));
     }
+  }
+
+  private ScheduledExecutorService timerThread(String name) {
+    ThreadFactory thread = Thread.ofPlatform().name(name).daemon().factory();
+    return opened(Executors.newSingleThreadScheduledExecutor(thread));
   }
 
   /** Runs the tasks until the server closes. If one throws, the process stops. */
@@ -309,6 +320,7 @@ public final class StoreServer implements AutoCloseable {
         new Member(config.node().number(), folder.identity().disk(), consensusSettings());
     return new StoreReplica(
         folder.journal(),
+        new Admission.Setup(config.consensus().queue(), loops.timer()),
         this::applied,
         (applier, answers) ->
             ReplicaDriver.start(

@@ -19,6 +19,8 @@ import dev.ordinal.journal.transaction.Reserved;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.journal.transaction.Value;
 import dev.ordinal.proto.store.v1.Command;
+import dev.ordinal.server.backlog.Sender;
+import dev.ordinal.server.backlog.Waiter;
 import dev.ordinal.server.commit.PendingCommit;
 import dev.ordinal.server.commit.TransactionBatch;
 import dev.ordinal.server.error.ErrorReason;
@@ -117,6 +119,11 @@ class StoreApiTest {
 
     long order() {
       return ((Outcome.Committed) value.join()).order();
+    }
+
+    @Override
+    protected Waiter waiter() {
+      return Waiter.within(new Sender("", 1), System.nanoTime());
     }
 
     @Override

@@ -38,6 +38,8 @@ import dev.ordinal.proto.etcd.StatusResponse;
 import dev.ordinal.proto.etcd.TxnRequest;
 import dev.ordinal.proto.etcd.UnlockRequest;
 import dev.ordinal.server.api.StoreApi;
+import dev.ordinal.server.backlog.Sender;
+import dev.ordinal.server.backlog.Waiter;
 import dev.ordinal.server.forward.WriteCallback;
 import dev.ordinal.server.testing.Requests;
 import dev.ordinal.server.testing.TestCluster;
@@ -129,7 +131,8 @@ class EtcdApiTest {
     store.write(
         null,
         new Command.Submit(Transaction.blind(List.of(counter, outside))),
-        Duration.ofMinutes(1),
+        Waiter.of(
+            new Sender("", 1), System.nanoTime(), Duration.ofMinutes(1).toNanos(), () -> false),
         new WriteCallback(written::complete, written::complete));
 
     assertThat(written.join()).isInstanceOf(Outcome.Committed.class);

@@ -23,6 +23,8 @@ import dev.ordinal.proto.etcd.WatchResponse;
 import dev.ordinal.server.access.Demand;
 import dev.ordinal.server.auth.AuthorizedCall;
 import dev.ordinal.server.auth.Principal;
+import dev.ordinal.server.backlog.Sender;
+import dev.ordinal.server.backlog.Waiter;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.error.RequestFailure;
 import dev.ordinal.server.forward.WriteCallback;
@@ -185,7 +187,11 @@ class FollowerAccessIT {
         .write(
             caller,
             new Command.Configure(new SettingsChange.MarkCompacted(1)),
-            Duration.ofSeconds(30),
+            Waiter.of(
+                new Sender("", 1),
+                System.nanoTime(),
+                Duration.ofSeconds(30).toNanos(),
+                () -> false),
             new WriteCallback(outcome::complete, outcome::completeExceptionally));
 
     assertThatThrownBy(outcome::join).hasMessageContaining("may not write");

@@ -23,6 +23,8 @@ import dev.ordinal.proto.peer.v1.ForwardingGrpc;
 import dev.ordinal.proto.store.v1.LimitExceeded;
 import dev.ordinal.server.api.StoreApi;
 import dev.ordinal.server.auth.AuthorizedCall;
+import dev.ordinal.server.backlog.Sender;
+import dev.ordinal.server.backlog.Waiter;
 import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.RequestFailure;
 import dev.ordinal.server.testing.TestCluster;
@@ -76,7 +78,8 @@ class ForwardingTest {
     store.write(
         author,
         command,
-        Duration.ofMinutes(1),
+        Waiter.of(
+            new Sender("", 1), System.nanoTime(), Duration.ofMinutes(1).toNanos(), () -> false),
         new WriteCallback(result::complete, result::complete));
     return result;
   }

@@ -10,6 +10,8 @@ import dev.ordinal.proto.peer.v1.ForwardReply;
 import dev.ordinal.proto.peer.v1.ForwardRequest;
 import dev.ordinal.proto.peer.v1.ForwardingGrpc;
 import dev.ordinal.proto.peer.v1.Hello;
+import dev.ordinal.server.backlog.Sender;
+import dev.ordinal.server.backlog.Waiter;
 import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.ForwardingErrors;
@@ -96,6 +98,8 @@ class WriteRouterTest {
     public void onCompleted() {}
   }
 
+  private long connection = 1;
+
   @BeforeEach
   void start() throws IOException {
     others =
@@ -134,7 +138,11 @@ class WriteRouterTest {
     CompletableFuture<Object> result = new CompletableFuture<>();
     WriteCallback callback =
         new WriteCallback(result::complete, failure -> result.complete(failure.reason()));
-    router.write(null, command, timeout, callback);
+    router.write(
+        null,
+        command,
+        Waiter.of(new Sender("", connection), System.nanoTime(), timeout.toNanos(), () -> false),
+        callback);
     return result;
   }
 
@@ -266,6 +274,8 @@ class WriteRouterTest {
         IntStream.range(0, WriteFigures.PENDING_MAX).mapToObj(_ -> put()).toList();
 
     assertThat(put()).isCompletedWithValue(ErrorReason.OVERLOADED);
+    connection = 2;
+    assertThat(put()).as("the write of a light client").isNotDone();
     router.close();
     assertThat(waiting).allMatch(result -> result.join() == ErrorReason.NOT_LEADER);
     assertThat(router.figures().pending()).isZero();

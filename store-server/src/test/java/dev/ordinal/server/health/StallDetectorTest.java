@@ -6,12 +6,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class StallDetectorTest {
   private static final int STEP_MILLIS = 200;
 
+  private Set<String> working = Set.of();
   private boolean leads;
   private int leader = 2;
   private long logged;
@@ -48,6 +50,44 @@ class StallDetectorTest {
     assertThat(health.unapplied()).isEqualTo(Duration.ofSeconds(2));
     applied = 1;
     assertThat(pass(200)).isNull();
+  }
+
+  @Test
+  void workOnALongSlotIsNoStallAndDoesNotAgeTheSlotsBehindIt() {
+    decided = 10;
+    working = Set.of(StallDetector.APPLY);
+    pass(30_000);
+    assertThat(detector.isApplying()).isTrue();
+    assertThat(health.unapplied()).isGreaterThan(Duration.ofSeconds(29));
+    load(10, 0, 1);
+    assertThat(stalls).isEmpty();
+  }
+
+  @Test
+  void aDiskThatHangsWithinALongSlotIsNoticedAsSoonAsEver() {
+    decided = 1;
+    working = Set.of(StallDetector.APPLY);
+    pass(10_000);
+    working = Set.of();
+    assertThat(pass(2_000)).isNotNull();
+    assertThat(detector.isApplying()).isFalse();
+  }
+
+  @Test
+  void aBusyFollowerThatFallsBehindOverManySlotsIsStalled() {
+    working = Set.of(StallDetector.APPLY);
+    load(50, 2, 1);
+    assertThat(stalls).isNotEmpty();
+  }
+
+  @Test
+  void workThatNeverEndsIsAStall() {
+    decided = 1;
+    isBlocked = true;
+    working = Set.of(StallDetector.APPLY, "consensus");
+    assertThat(pass(59_000)).isNull();
+    assertThat(pass(5_000)).isNotNull();
+    assertThat(detector.isApplying()).isFalse();
   }
 
   @Test
@@ -175,6 +215,6 @@ class StallDetectorTest {
 
   private StallDetector.Sample sample() {
     return new StallDetector.Sample(
-        leads, leader, logged, decided, applied, Map.of("consensus", turns));
+        leads, leader, logged, decided, applied, Map.of("consensus", turns), working);
   }
 }

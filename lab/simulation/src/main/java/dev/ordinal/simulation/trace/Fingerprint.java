@@ -42,6 +42,7 @@ public final class Fingerprint {
       case Event.TransferRequested(long ticket, int target) -> mix(9, ticket, target);
       case Event.Persisted(long group) -> mix(6, group);
       case Event.Applied(long slot) -> mix(7, slot);
+      case Event.Applying() -> mix(32, 0);
       case Event.Compactable(long slot) -> mix(10, slot);
     };
   }

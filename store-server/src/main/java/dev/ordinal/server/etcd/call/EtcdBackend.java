@@ -3,7 +3,9 @@ package dev.ordinal.server.etcd.call;
 import dev.ordinal.consensus.core.Ballot;
 import dev.ordinal.proto.etcd.ResponseHeader;
 import dev.ordinal.server.api.StoreApi;
+import dev.ordinal.server.auth.AuthorizedCall;
 import dev.ordinal.server.auth.Authorizer;
+import dev.ordinal.server.backlog.Waiter;
 import dev.ordinal.server.config.EtcdSettings;
 import dev.ordinal.server.net.EventLoops;
 import dev.ordinal.server.quota.DiskSpace;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
+import org.jspecify.annotations.Nullable;
 
 /** What all of etcd's services on one replica share. Safe for use by several threads. */
 public final class EtcdBackend {
@@ -115,5 +118,11 @@ public final class EtcdBackend {
   /** The header with the last revision that this replica has applied. */
   public ResponseHeader header() {
     return header(store.lastOrder());
+  }
+
+  /** For a write that this replica makes for {@code author}, and that no call waits for. */
+  public Waiter waiter(@Nullable AuthorizedCall author, Duration timeout) {
+    return Waiter.of(
+        AuthorizedCall.sender(author, 0), System.nanoTime(), timeout.toNanos(), () -> false);
   }
 }

@@ -8,6 +8,8 @@ import dev.ordinal.server.access.IdentityRights;
 import dev.ordinal.server.access.RequiredRight;
 import dev.ordinal.server.access.Right;
 import dev.ordinal.server.auth.AuthorizedCall;
+import dev.ordinal.server.backlog.Sender;
+import dev.ordinal.server.backlog.Waiter;
 import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.RequestFailure;
 import dev.ordinal.server.etcd.kv.EtcdError;
@@ -34,6 +36,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -49,7 +52,8 @@ public final class EtcdCall<R> {
   private final @Nullable AuthorizedCall caller = CurrentCall.caller();
   private final CallFlow flow = CallFlow.current();
   private final Executor loop = EventLoops.current();
-  private @Nullable Deadline deadline = Context.current().getDeadline();
+  private final Context context = Context.current();
+  private boolean outlivesCall;
   private final List<Runnable> cleanups = new ArrayList<>(0);
   private boolean headersSent;
   private boolean closed;
@@ -105,7 +109,7 @@ public final class EtcdCall<R> {
 
   /** From now on, writes wait for their outcome even after the client's deadline. */
   public void ignoreDeadline() {
-    deadline = null;
+    outlivesCall = true;
   }
 
   /** Runs {@code step} on this thread. */
@@ -155,7 +159,7 @@ public final class EtcdCall<R> {
         .write(
             caller,
             command,
-            timeout(),
+            waiter(),
             new WriteCallback(outcome -> later(() -> step.accept(outcome)), this::fail));
   }
 
@@ -164,7 +168,15 @@ public final class EtcdCall<R> {
     return Errors.of(outcome, Origin.NONE, backend.store().head().history());
   }
 
+  /** A write goes on after its call has ended only if the deadline is ignored. */
+  private Waiter waiter() {
+    Sender sender = AuthorizedCall.sender(caller, flow.connection().id());
+    BooleanSupplier isGone = outlivesCall ? () -> false : context::isCancelled;
+    return Waiter.of(sender, System.nanoTime(), timeout().toNanos(), isGone);
+  }
+
   private Duration timeout() {
+    Deadline deadline = outlivesCall ? null : context.getDeadline();
     long left = deadline == null ? Long.MAX_VALUE : deadline.timeRemaining(TimeUnit.NANOSECONDS);
     return Duration.ofNanos(Math.clamp(left, 0, backend.timeout().toNanos()));
   }

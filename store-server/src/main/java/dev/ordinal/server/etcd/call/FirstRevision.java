@@ -56,6 +56,12 @@ final class FirstRevision {
     }
     Snapshot empty = new Snapshot(backend.store().head().history(), 0);
     WriteCallback ended = new WriteCallback(_ -> writing.set(false), _ -> writing.set(false));
-    backend.store().write(null, WatchableRevision.emptyAfter(empty), backend.timeout(), ended);
+    backend
+        .store()
+        .write(
+            null,
+            WatchableRevision.emptyAfter(empty),
+            backend.waiter(null, backend.timeout()),
+            ended);
   }
 }

@@ -51,7 +51,8 @@ final class WatchableRevision {
         .write(
             caller,
             emptyAfter(new Snapshot(head.history(), head.retention().floor())),
-            backend.store().health().patience(), // short: calls that need no leader wait too
+            // Short, because calls that need no leader wait too.
+            backend.waiter(caller, backend.store().health().patience()),
             new WriteCallback(_ -> proceed(), _ -> proceed()));
   }
 

@@ -292,7 +292,9 @@ public final class EtcdLocks {
               List.of());
       Command command = new Command.Submit(Transaction.conditional(steps));
       WriteCallback ignored = new WriteCallback(_ -> {}, _ -> {});
-      backend.store().write(call.caller(), command, backend.timeout(), ignored);
+      backend
+          .store()
+          .write(call.caller(), command, backend.waiter(call.caller(), backend.timeout()), ignored);
     }
 
     /**

@@ -1,6 +1,8 @@
 package dev.ordinal.server.rpc.call;
 
 import dev.ordinal.server.auth.AuthorizedCall;
+import dev.ordinal.server.backlog.Waiter;
+import dev.ordinal.server.outbound.CallFlow;
 import dev.ordinal.server.read.ReadDeadline;
 import io.grpc.Context;
 import io.grpc.Deadline;
@@ -25,6 +27,18 @@ public final class CurrentCall {
   /** The current context, in which {@link #caller} returns {@code caller}. */
   public static Context contextWith(AuthorizedCall caller) {
     return Context.current().withValue(CALLER, caller);
+  }
+
+  /** The client of {@code call}, as it waits for a write from now until the call's deadline. */
+  public static Waiter waiter(Context call) {
+    Deadline deadline = call.getDeadline();
+    return Waiter.of(
+        AuthorizedCall.sender(CALLER.get(call), CallFlow.of(call).connection().id()),
+        System.nanoTime(),
+        deadline == null
+            ? Waiter.USUAL_TIMEOUT.toNanos()
+            : deadline.timeRemaining(TimeUnit.NANOSECONDS),
+        call::isCancelled);
   }
 
   /** How long a read of this call may wait, from now on: {@code patience} if it has no deadline. */

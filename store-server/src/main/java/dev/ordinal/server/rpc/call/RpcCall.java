@@ -10,6 +10,7 @@ import dev.ordinal.server.api.StoreApi;
 import dev.ordinal.server.auth.AuthorizedCall;
 import dev.ordinal.server.auth.Authorizer;
 import dev.ordinal.server.auth.IdentityQuotas;
+import dev.ordinal.server.backlog.Waiter;
 import dev.ordinal.server.commit.CommandGroup;
 import dev.ordinal.server.commit.PendingCommit;
 import dev.ordinal.server.error.Errors;
@@ -19,6 +20,7 @@ import dev.ordinal.server.outbound.CallFlow;
 import dev.ordinal.server.outbound.TrafficClass;
 import dev.ordinal.server.read.ReadCallback;
 import dev.ordinal.server.read.ReadConsistency;
+import io.grpc.Context;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
@@ -41,6 +43,7 @@ public final class RpcCall<R> {
   private final ServerCallStreamObserver<R> reply;
   private final @Nullable AuthorizedCall caller = CurrentCall.caller();
   private final CallFlow flow = CallFlow.current();
+  private final Context context = Context.current();
 
   /**
    * The last order ID before the service checks any right. The call's commands take no effect if a
@@ -144,10 +147,16 @@ public final class RpcCall<R> {
       List<Command.Builder> commands, IdentityQuotas.Amounts amounts, Function<Outcome, R> answer) {
     List<Payload> encoded =
         commands.stream().map(command -> Payload.wrap(command.build().toByteArray())).toList();
+    Waiter waiter = CurrentCall.waiter(context);
     backend.store.submitCommands(
         caller,
         new CommandGroup(encoded, authorizedAt, amounts),
         new PendingCommit() {
+          @Override
+          protected Waiter waiter() {
+            return waiter;
+          }
+
           @Override
           protected void onOutcome(Outcome outcome) {
             answering(answer).accept(outcome);

@@ -10,6 +10,7 @@ import dev.ordinal.proto.store.v1.CommitReply;
 import dev.ordinal.server.api.StoreApi;
 import dev.ordinal.server.auth.AuthorizedCall;
 import dev.ordinal.server.auth.Authorizer;
+import dev.ordinal.server.backlog.Waiter;
 import dev.ordinal.server.commit.PendingCommit;
 import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.LeaderHints;
@@ -18,6 +19,7 @@ import dev.ordinal.server.replica.CommitCounters;
 import dev.ordinal.server.rpc.call.CurrentCall;
 import dev.ordinal.server.rpc.call.Replies;
 import dev.ordinal.server.wire.CommitFrames;
+import io.grpc.Context;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import org.jspecify.annotations.Nullable;
@@ -54,10 +56,16 @@ public final class UnaryCommit implements ServerCalls.UnaryMethod<byte[], Commit
   private final class Call extends PendingCommit {
     private final StreamObserver<CommitReply> reply;
     private final @Nullable AuthorizedCall caller = CurrentCall.caller();
+    private final Waiter waiter = CurrentCall.waiter(Context.current());
     private Origin origin = Origin.NONE;
 
     Call(StreamObserver<CommitReply> reply) {
       this.reply = Replies.ignoringCancellation(reply);
+    }
+
+    @Override
+    protected Waiter waiter() {
+      return waiter;
     }
 
     @Override

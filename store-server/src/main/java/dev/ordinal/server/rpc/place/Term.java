@@ -19,6 +19,8 @@ import dev.ordinal.proto.store.v1.ListWaitingReply;
 import dev.ordinal.server.api.StoreApi;
 import dev.ordinal.server.auth.AccessPolicy;
 import dev.ordinal.server.auth.Authorizer;
+import dev.ordinal.server.backlog.Sender;
+import dev.ordinal.server.backlog.Waiter;
 import dev.ordinal.server.commit.PendingCommit;
 import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.Errors;
@@ -209,7 +211,7 @@ final class Term {
 
     Client author = commit.author();
     if (author == null) {
-      store.submitInternal(commit.command(), submission::onOutcome, submission::onNoOutcome);
+      store.submitTrusted(commit.command(), submission);
     } else {
       Payload encoded = Payload.wrap(CommandEncoder.encodeSent(commit.transaction()));
       store.submit(Credentials.of(author).call(), encoded, submission);
@@ -224,6 +226,11 @@ final class Term {
 
     Submission(Commit commit) {
       this.commit = commit;
+    }
+
+    @Override
+    protected Waiter waiter() {
+      return Waiter.within(Sender.PLACER, System.nanoTime());
     }
 
     @Override

@@ -86,6 +86,10 @@ public final class PoolFeed implements AutoCloseable {
     return turns.get();
   }
 
+  public Thread thread() {
+    return thread;
+  }
+
   void add(StoreApi store, Selection selection, PoolWatcher watcher) {
     arrivals.add(new Arrival(store, selection, watcher));
     wake();

@@ -1,0 +1,41 @@
+package dev.ordinal.server.backlog;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/** The state of one {@link Sender} in the {@link FairQueue}. */
+final class Flow {
+  final Sender sender;
+  final Deque<Entry> waiting = new ArrayDeque<>(2);
+
+  int waitingCommands;
+  long waitingBytes;
+
+  /** Its proposals in consensus, and their nominal cost. */
+  int flying;
+
+  long flyingNanos;
+
+  /** The virtual time up to which it has been served. */
+  long served;
+
+  /**
+   * The virtual time at which its first entry would be done. It is fixed while the flow is lined
+   * up.
+   */
+  long due;
+
+  /** Orders the flows that are due at the same time. */
+  long turn;
+
+  /** When it began to wait, or last had a proposal in flight. */
+  long progressNanos;
+
+  Flow(Sender sender) {
+    this.sender = sender;
+  }
+
+  boolean isActive() {
+    return flying > 0 || !waiting.isEmpty();
+  }
+}

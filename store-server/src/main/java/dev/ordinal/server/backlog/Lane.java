@@ -1,0 +1,15 @@
+package dev.ordinal.server.backlog;
+
+/** The kinds of proposals. Each has a window of its own, so none can shut out a lighter one. */
+enum Lane {
+  /** Those of {@link Sender#STORE}. It has no limit. */
+  URGENT,
+
+  /** A small proposal of a sender that has little in flight, and nothing else waiting. */
+  LIGHT,
+
+  ORDINARY,
+
+  /** Those that may take long. They go in groups of one slot, one group after the other. */
+  LONG
+}
