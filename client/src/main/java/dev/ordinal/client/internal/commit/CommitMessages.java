@@ -11,6 +11,7 @@ import dev.ordinal.proto.store.v1.CommitFrame;
 import dev.ordinal.proto.store.v1.CommitRequest;
 import dev.ordinal.proto.store.v1.TaggedTransaction;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Builds the requests that carry transactions, and adds the session's fields to each. A transaction
@@ -23,13 +24,16 @@ final class CommitMessages {
   private CommitMessages() {}
 
   /** Many transactions in one frame of the stream. */
-  static CommitFrame frame(List<PendingCommit> batch) {
+  static CommitFrame frame(List<PendingCommit> batch, long nowNanos) {
     UnknownFieldSet.Field.Builder all = UnknownFieldSet.Field.newBuilder();
+    long millisLeft = Integer.MAX_VALUE;
     for (PendingCommit commit : batch) {
       all.addLengthDelimited(tagged(commit));
+      millisLeft = Math.min(millisLeft, TimeUnit.NANOSECONDS.toMillis(commit.nanosLeft(nowNanos)));
     }
     return CommitFrame.newBuilder()
         .setRunsRead(true)
+        .setTimeoutMillis((int) Math.max(1, millisLeft))
         .setUnknownFields(only(CommitFrame.TRANSACTIONS_FIELD_NUMBER, all))
         .build();
   }

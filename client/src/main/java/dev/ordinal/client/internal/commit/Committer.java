@@ -15,13 +15,10 @@ import dev.ordinal.client.internal.loop.ClientLoop;
 import dev.ordinal.client.internal.wire.EncodedTransaction;
 import dev.ordinal.common.Backoff;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -63,8 +60,8 @@ public final class Committer implements CommitPath.Events {
   private final AtomicInteger outstanding = new AtomicInteger();
   private final AtomicLong calls = new AtomicLong();
   private final AtomicBoolean wakeScheduled = new AtomicBoolean();
-  private final Deque<PendingCommit> waiting = new ArrayDeque<>();
-  private final TreeMap<Long, PendingCommit> repeats = new TreeMap<>();
+  private final SendQueue queue = new SendQueue();
+  private final SendMargin margin;
 
   /** All pending transactions, oldest first. Only the loop changes it; others read it. */
   private final Queue<PendingCommit> byDeadline = new ConcurrentLinkedQueue<>();
@@ -89,6 +86,7 @@ public final class Committer implements CommitPath.Events {
     this.backoff = RetryPolicy.backoff(loop.host());
     this.replicas = replicas;
     this.settings = settings;
+    this.margin = new SendMargin(settings.commitTimeout());
     this.own = new OwnOutcomes(replicas);
     this.patience = replicas.adaptive(replicas::commitAttemptTimeout);
     this.sessions = new Sessions(calls, replicas.store(), settings.name());
@@ -144,7 +142,7 @@ public final class Committer implements CommitPath.Events {
     wakeScheduled.set(false);
     for (PendingCommit commit = incoming.poll(); commit != null; commit = incoming.poll()) {
       commit.submittedAs(++lastTag);
-      waiting.add(commit);
+      queue.add(commit);
       byDeadline.add(commit);
     }
     if (!sweeping && !byDeadline.isEmpty()) {
@@ -162,7 +160,7 @@ public final class Committer implements CommitPath.Events {
     try {
       sendAll();
     } catch (RuntimeException e) {
-      waiting.forEach(commit -> commit.reason(e.toString()));
+      queue.unsent().forEach(commit -> commit.reason(e.toString()));
       pause(0);
     }
   }
@@ -170,10 +168,11 @@ public final class Committer implements CommitPath.Events {
   private void sendAll() {
     // A copy that is sent after its deadline would turn "not accepted" into "unknown".
     expire();
-    while (!paused && next() != null) {
+    long now = loop.nanoTime();
+    while (!paused && next(now) != null) {
       CommitPath to = path();
       int capacity = Math.min(to.capacity(), window.left(to.inFlight()));
-      List<PendingCommit> batch = paused ? List.of() : gather(capacity);
+      List<PendingCommit> batch = paused ? List.of() : gather(capacity, now);
       if (batch.isEmpty()) {
         return;
       }
@@ -206,11 +205,11 @@ public final class Committer implements CommitPath.Events {
         : new StreamPath(address, replicas, loop, this, patience);
   }
 
-  private List<PendingCommit> gather(int capacity) {
+  private List<PendingCommit> gather(int capacity, long nowNanos) {
     List<PendingCommit> batch = new ArrayList<>(Math.min(capacity, 64));
     int bytes = 0;
     while (batch.size() < capacity) {
-      PendingCommit commit = next();
+      PendingCommit commit = next(nowNanos);
       if (commit == null) {
         break;
       }
@@ -218,20 +217,25 @@ public final class Committer implements CommitPath.Events {
       if (bytes > FRAME_BYTES_MAX && !batch.isEmpty()) {
         break;
       }
-      take(commit);
+      queue.take(commit);
       batch.add(commit);
     }
     return batch;
   }
 
   /** The next transaction to send, with its sequence assigned; null if none can be sent now. */
-  private @Nullable PendingCommit next() {
+  private @Nullable PendingCommit next(long nowNanos) {
     while (true) {
-      PendingCommit commit = first();
+      PendingCommit commit = queue.first();
       if (commit != null && sessions.isOfFormerStore(commit.session())) {
-        take(commit);
+        queue.take(commit);
         commit.reason("the store was replaced");
         retry(commit, RetryPolicy.withoutSession(commit.mayHaveHappened()));
+        continue;
+      }
+      if (commit != null && margin.isTooLate(commit, nowNanos)) {
+        commit.reasonIfNone("the store is overloaded, and would not have answered in time");
+        finishAsItStands(commit);
         continue;
       }
       if (commit == null || commit.hasPlace()) {
@@ -255,24 +259,11 @@ public final class Committer implements CommitPath.Events {
     }
   }
 
-  private @Nullable PendingCommit first() {
-    while (!waiting.isEmpty() && waiting.element().isDone()) {
-      waiting.remove();
-    }
-    return repeats.isEmpty() ? waiting.peek() : repeats.firstEntry().getValue();
-  }
-
-  private void take(PendingCommit commit) {
-    if (repeats.isEmpty() || repeats.remove(commit.tag()) == null) {
-      waiting.remove();
-    }
-  }
-
   private void onNoSession(OrdinalException cause) {
-    waiting.forEach(commit -> commit.reason(String.valueOf(cause.getMessage())));
+    queue.unsent().forEach(commit -> commit.reason(String.valueOf(cause.getMessage())));
     if (Sessions.isFinal(cause)) {
       Cause why = Detours.caused(cause) ? Cause.UNAVAILABLE : Cause.NO_SESSION;
-      List.copyOf(waiting).forEach(commit -> finish(commit, own.notAccepted(why, commit)));
+      queue.unsent().forEach(commit -> finish(commit, own.notAccepted(why, commit)));
     }
     pause(0);
     wake();
@@ -287,6 +278,7 @@ public final class Committer implements CommitPath.Events {
     overload.answered(answer instanceof CommitAnswer.Overloaded, loop.nanoTime());
     if (answer instanceof CommitAnswer.Overloaded && !paused) {
       window.refused(from.inFlight());
+      margin.answered(commit, loop.nanoTime());
     }
     Session session = commit.session();
     if (answer instanceof CommitAnswer.SessionLost && session != null) {
@@ -313,10 +305,10 @@ public final class Committer implements CommitPath.Events {
 
   private void retry(PendingCommit commit, RetryPolicy.Action action) {
     switch (action) {
-      case RESEND -> repeats.put(commit.tag(), commit);
+      case RESEND -> queue.repeat(commit);
       case RESEND_IN_NEW_SESSION -> {
         commit.leaveSession();
-        repeats.put(commit.tag(), commit);
+        queue.repeat(commit);
       }
       case GIVE_UP -> finish(commit, own.unknown(commit));
     }
@@ -330,6 +322,7 @@ public final class Committer implements CommitPath.Events {
   @Override
   public void onOutcome(PendingCommit commit, Outcome outcome) {
     overload.forget();
+    margin.answered(commit, loop.nanoTime());
     commit.answered(false);
     backoff.reset();
     window.taken();
@@ -443,9 +436,7 @@ public final class Committer implements CommitPath.Events {
     if (commit.isDone()) {
       return;
     }
-    if (!repeats.isEmpty()) {
-      repeats.remove(commit.tag());
-    }
+    queue.ended(commit);
     outstanding.decrementAndGet();
     Session session = commit.session();
     try {

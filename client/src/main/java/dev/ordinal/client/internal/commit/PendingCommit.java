@@ -24,6 +24,7 @@ public final class PendingCommit {
   private long sequence;
   private int copiesSent;
   private long lastCopy;
+  private long sentNanos;
   private int copiesUnanswered;
   private boolean mayHaveHappened;
   private boolean done;
@@ -159,10 +160,16 @@ public final class PendingCommit {
    *
    * @param number the copy's position among all that its path has sent
    */
-  void sent(long number) {
+  void sent(long number, long nowNanos) {
+    sentNanos = nowNanos;
     lastCopy = number;
     copiesSent++;
     copiesUnanswered++;
+  }
+
+  /** When its last copy was sent. */
+  long sentNanos() {
+    return sentNanos;
   }
 
   long lastCopy() {
@@ -181,6 +188,10 @@ public final class PendingCommit {
 
   void reason(String value) {
     lastReason = value;
+  }
+
+  void reasonIfNone(String value) {
+    lastReason = lastReason == null ? value : lastReason;
   }
 
   @Nullable String reason() {

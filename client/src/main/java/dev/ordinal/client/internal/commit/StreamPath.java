@@ -38,6 +38,9 @@ final class StreamPath implements CommitPath {
 
   private static final int CREDIT_AT_START = Session.WINDOW;
 
+  /** Half of the leader's queue, so that a lone client waits here and is not refused. */
+  private static final long UNANSWERED_BYTES_MAX = 8 << 20;
+
   private static final long NONE = Long.MAX_VALUE;
 
   private final String address;
@@ -51,6 +54,7 @@ final class StreamPath implements CommitPath {
   /** By tag, in the order of sending. */
   private final Map<Long, PendingCommit> unanswered = new LinkedHashMap<>();
 
+  private long unansweredBytes;
   private long sent;
 
   /** How many transactions were sent before the last frame. */
@@ -93,7 +97,7 @@ final class StreamPath implements CommitPath {
 
   @Override
   public int capacity() {
-    return ended || !call.isReady()
+    return ended || !call.isReady() || unansweredBytes >= UNANSWERED_BYTES_MAX
         ? 0
         : (int) Math.max(0, Math.min(credit, FRAME_TRANSACTIONS_MAX));
   }
@@ -106,13 +110,15 @@ final class StreamPath implements CommitPath {
   @Override
   public void send(List<PendingCommit> batch) {
     sentBeforeLastFrame = sent;
+    long now = loop.nanoTime();
     for (PendingCommit commit : batch) {
-      commit.sent(++sent);
+      commit.sent(++sent, now);
+      unansweredBytes += commit.encoded().size();
       unanswered.put(commit.tag(), commit);
     }
     credit -= batch.size();
     noteOldest();
-    call.sendMessage(CommitMessages.frame(batch));
+    call.sendMessage(CommitMessages.frame(batch, now));
   }
 
   /**
@@ -157,7 +163,7 @@ final class StreamPath implements CommitPath {
     }
     for (Run run : frame.getRunsList()) {
       for (int i = 0; i < run.getCount(); i++) {
-        PendingCommit commit = unanswered.remove(run.getFirstTag() + i);
+        PendingCommit commit = take(run.getFirstTag() + i);
         if (commit != null) {
           events.onOutcome(commit, OutcomeCodec.committedFirst(run.getFirstOrder() + i));
         }
@@ -165,7 +171,7 @@ final class StreamPath implements CommitPath {
     }
     for (TaggedOutcome outcome : frame.getOutcomesList()) {
       // An unknown tag was answered before, so this reply is a duplicate.
-      PendingCommit commit = unanswered.remove(outcome.getTag());
+      PendingCommit commit = take(outcome.getTag());
       if (commit != null) {
         if (outcome.hasPresent()) {
           commit.present(outcome.getPresent());
@@ -177,6 +183,12 @@ final class StreamPath implements CommitPath {
     noteOldest();
     events.onAnswersEnd();
     call.request(1);
+  }
+
+  private @Nullable PendingCommit take(long tag) {
+    PendingCommit commit = unanswered.remove(tag);
+    unansweredBytes -= commit == null ? 0 : commit.encoded().size();
+    return commit;
   }
 
   /** A redirect is no sign that the store has become fast again. */

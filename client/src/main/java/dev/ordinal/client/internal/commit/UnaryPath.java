@@ -61,11 +61,13 @@ final class UnaryPath implements CommitPath {
   @Override
   public void send(List<PendingCommit> batch) {
     ManagedChannel channel = replicas.channelAfterFailure(address);
-    Duration timeout = patience.at(loop.nanoTime());
+    long now = loop.nanoTime();
+    long attemptNanos = patience.at(now).toNanos();
     for (PendingCommit commit : batch) {
+      Duration timeout = Duration.ofNanos(Math.min(attemptNanos, commit.nanosLeft(now)));
       ClientCall<CommitRequest, CommitReply> call =
           channel.newCall(StoreGrpc.getCommitMethod(), loop.deadline(timeout));
-      commit.sent(0);
+      commit.sent(0, now);
       unanswered.put(commit, call);
       Runnable leave = () -> call.cancel("another replica leads", null);
       replicas.leaderCheck().watch(address, leave);

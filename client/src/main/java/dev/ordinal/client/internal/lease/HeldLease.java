@@ -20,6 +20,7 @@ final class HeldLease implements Lease {
   private final boolean keptAlive;
   private final LeaseKeeper keeper;
   private final CompletableFuture<String> lost;
+  private final CompletableFuture<HeldLease> ready = new CompletableFuture<>();
   private volatile long acknowledgedNanos;
   private long sentNanos;
 
@@ -38,7 +39,20 @@ final class HeldLease implements Lease {
     this.keeper = keeper;
     this.lost = keeper.promise();
     this.sentNanos = sentNanos;
-    this.acknowledgedNanos = sentNanos;
+    long now = keeper.nanoTime();
+    boolean isLate = keptAlive && now - sentNanos >= ttl.toNanos() / 2;
+    this.acknowledgedNanos = isLate ? now : sentNanos;
+    if (!isLate) {
+      ready.complete(this);
+    }
+  }
+
+  /**
+   * Completes when the caller may have the lease. A grant that has waited in the store has used up
+   * the time in which the lease is certain, so it is first renewed or lost.
+   */
+  CompletableFuture<HeldLease> ready() {
+    return ready;
   }
 
   @Override
@@ -118,6 +132,7 @@ final class HeldLease implements Lease {
   void acknowledged(long sentAtNanos) {
     acknowledgedNanos = sentAtNanos;
     deniedSinceNanos = null;
+    ready.complete(this);
   }
 
   /** The last keep-alive may be lost, so the next is due at once. */
@@ -127,5 +142,6 @@ final class HeldLease implements Lease {
 
   void lose(String why) {
     lost.complete(why);
+    ready.complete(this);
   }
 }

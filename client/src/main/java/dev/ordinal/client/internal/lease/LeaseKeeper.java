@@ -139,14 +139,14 @@ public final class LeaseKeeper {
         LeaseGrantRequest.newBuilder().setLease(id).setTtlMillis(millis).build();
     return calls
         .call(LeaseGrpc.getGrantMethod(), request, Calls.Route.LEADER)
-        .thenApply(reply -> {
+        .thenCompose(reply -> {
           HeldLease lease =
               new HeldLease(id, Duration.ofMillis(millis), keptAlive, sentNanos, this);
           loop.run(() -> keep(lease));
           if (keptAlive) {
             loop.transport().onKeptAlive(lease);
           }
-          return lease;
+          return lease.ready();
         });
   }
 

@@ -1,0 +1,37 @@
+package dev.ordinal.client.internal.commit;
+
+import java.time.Duration;
+
+/**
+ * The time that a transaction must have left to be worth sending. A client that submits more than
+ * the store can commit would otherwise send each transaction just before its deadline, and learn no
+ * outcome at all. There is no margin while the store is silent, as in a failover.
+ */
+final class SendMargin {
+  /** More than the leader's own reserve, so that the leader rarely has to refuse. */
+  private static final long RESERVE_NANOS = Duration.ofSeconds(1).toNanos();
+
+  private static final long VALID_NANOS = Duration.ofSeconds(3).toNanos();
+
+  private final long nanosMax;
+  private long nanos;
+  private long notedNanos;
+
+  SendMargin(Duration timeout) {
+    this.nanosMax = timeout.toNanos() / 2;
+  }
+
+  /** The store has decided {@code commit}, or refused it as overloaded. */
+  void answered(PendingCommit commit, long nowNanos) {
+    long took = nowNanos - commit.sentNanos();
+    nanos = Math.min(took + took / 2 + RESERVE_NANOS, nanosMax);
+    notedNanos = nowNanos;
+  }
+
+  /** A transaction that may have happened is sent again in any case, to learn its outcome. */
+  boolean isTooLate(PendingCommit commit, long nowNanos) {
+    return commit.nanosLeft(nowNanos) < nanos
+        && nowNanos - notedNanos < VALID_NANOS
+        && !commit.mayHaveHappened();
+  }
+}
