@@ -62,7 +62,7 @@ public enum ErrorReason {
       ""),
   OVERLOADED(
       Code.RESOURCE_EXHAUSTED,
-      "A queue is full (backpressure). This attempt had no effect.",
+      "A queue is full, or the turn would have come too late. This attempt had no effect.",
       "Retry after a pause.",
       "Overloaded, RetryInfo"),
   STORE_FULL(

@@ -36,6 +36,21 @@ final class StopwatchTest {
   }
 
   @Test
+  void idleTimeBeyondOneTickIsNotCountedAgainstLaterLeases() {
+    lookFor(1000);
+    count(poll());
+    while (now < 2 * Command.Tick.ELAPSED_MILLIS_MAX) {
+      sleep();
+      assertThat(poll()).isNull();
+    }
+    order++;
+    count(poll());
+    order++;
+    lookFor(900);
+    assertThat(poll()).isEqualTo(new Command.Tick(9, 1000, 0));
+  }
+
+  @Test
   void aStoreWithoutCommitsGoesQuiet() {
     lookFor(1000);
     count(poll());
