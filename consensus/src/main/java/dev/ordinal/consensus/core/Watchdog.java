@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A plain timeout would also depose the leader of a group whose disks are all slow, and then its
  * successor. So the time without progress counts against the leader only while a quorum of the
  * other voters is not itself working on the missing entry, and could therefore do better. The time
- * in which the state machine works on a long slot does not count at all.
+ * in which the state machine works on a long slot does not count, unless a write of the log is
+ * overdue.
  */
 final class Watchdog {
   /** The patience with entries, in maximum election timeouts. A hung own write gets only one. */
@@ -73,7 +74,9 @@ final class Watchdog {
       excusedTicks = 0;
       return null;
     }
-    if (learner.isApplying()) {
+    boolean writes =
+        local.groups().oldestAge() <= pace.allowance() + local.timing().heartbeatTicks();
+    if (learner.isApplying() && writes) {
       return null;
     }
     // A silent voter counts as able, because only its link to the leader may be broken.

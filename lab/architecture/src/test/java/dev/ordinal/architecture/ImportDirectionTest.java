@@ -174,6 +174,7 @@ class ImportDirectionTest {
             "dev.ordinal.server.replica.StoreReplica",
             "propose",
             "dev.ordinal.server.replica.SlotProposal",
+            "dev.ordinal.server.backlog.Waiter",
             "dev.ordinal.server.replica.ProposalCallback")
         .check(House.production());
   }

@@ -15,8 +15,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The unapplied commands that can end or change a lease: ticks, revocations and grants. Nothing
- * else can, so they tell the outcome of a decided renewal before it is applied. Thread-safe.
+ * The decided and unapplied commands that can end or change a lease: ticks, revocations and grants.
+ * Nothing else can, so they tell the outcome of a decided renewal before it is applied.
+ * Thread-safe.
  */
 final class LeaseHazards {
   private final StoreReplica replica;
@@ -32,11 +33,8 @@ final class LeaseHazards {
   ProposalCallback watch(Command command, ProposalCallback caller) {
     return switch (command) {
       case Command.Judged judged -> watch(judged.command(), caller);
-      case Command.Tick _, Command.RevokeLease _, Command.GrantLease _ -> {
-        Watched watched = new Watched(command, caller);
-        unapplied.add(watched);
-        yield watched;
-      }
+      case Command.Tick _, Command.RevokeLease _, Command.GrantLease _ ->
+          new Watched(command, caller);
       default -> caller;
     };
   }
@@ -49,39 +47,36 @@ final class LeaseHazards {
     if (replica.hasForeignSlotsToApply()) {
       return null;
     }
-    Set<Long> changing = new HashSet<>();
-    List<Command.Tick> ticks = new ArrayList<>();
+    Forecast forecast = new Forecast();
     for (Watched each : unapplied) {
       switch (each.command) {
-        case Command.Tick tick -> ticks.add(tick);
-        case Command.RevokeLease(long lease) -> changing.add(lease);
-        case Command.GrantLease grant -> changing.add(grant.lease());
+        case Command.Tick tick -> forecast.ticks.add(tick);
+        case Command.RevokeLease(long lease) -> forecast.revoked.add(lease);
+        case Command.GrantLease grant -> forecast.granted.add(grant.lease());
         default -> throw new IllegalStateException("not a hazard: " + each.command);
       }
     }
-    return new Forecast(changing, ticks);
+    return forecast;
   }
 
   /** The hazards are read before the state, so one that is applied meanwhile counts twice. */
   final class Forecast {
-    private final Set<Long> changing;
-    private final int ticks;
-    private final long tickMillis;
-
-    private Forecast(Set<Long> changing, List<Command.Tick> ticks) {
-      this.changing = changing;
-      this.ticks = ticks.size();
-      this.tickMillis = ticks.stream().mapToLong(Command.Tick::elapsedMillis).sum();
-    }
+    private final Set<Long> granted = new HashSet<>();
+    private final Set<Long> revoked = new HashSet<>();
+    private final List<Command.Tick> ticks = new ArrayList<>();
 
     /**
      * The outcome that {@code renewal} will have; null if it is uncertain. It may read the disk.
+     *
+     * <p>A revocation can still be refused, which is rare. Its lease counts as ended nevertheless:
+     * that is safe for its holder, whose other leases must not wait for a long revocation.
      */
     @Nullable Outcome outcomeOf(Command.KeepAlive renewal) {
       List<Long> ended = new ArrayList<>();
       for (long id : renewal.leases()) {
-        LeaseHeader lease = replica.journal().leaseHeader(id);
-        if (changing.contains(id) || (lease != null && mayExpire(lease))) {
+        LeaseHeader lease = revoked.contains(id) ? null : replica.journal().leaseHeader(id);
+        // The store's own leases have negative IDs, and any transaction can end them.
+        if (id < 0 || granted.contains(id) || (lease != null && mayExpire(lease))) {
           return null;
         }
         if (lease == null) {
@@ -95,7 +90,8 @@ final class LeaseHazards {
     private boolean mayExpire(LeaseHeader lease) {
       boolean isRenewed = lease.deadlineMillis() == 0;
       long clock = replica.journal().head().clock().millis();
-      return ticks > (isRenewed ? 1 : 0) && lease.remainingMillis(clock) <= tickMillis;
+      long tickMillis = ticks.stream().mapToLong(Command.Tick::elapsedMillis).sum();
+      return ticks.size() > (isRenewed ? 1 : 0) && lease.remainingMillis(clock) <= tickMillis;
     }
   }
 
@@ -109,6 +105,12 @@ final class LeaseHazards {
     }
 
     @Override
+    public void onDecided() {
+      unapplied.add(this);
+      caller.onDecided();
+    }
+
+    @Override
     public ReplyBatch onApplied(List<Outcome> outcomes) {
       unapplied.remove(this);
       return caller.onApplied(outcomes);
@@ -116,7 +118,6 @@ final class LeaseHazards {
 
     @Override
     public void onConsensusFailure(RequestAnswer verdict) {
-      unapplied.remove(this);
       caller.onConsensusFailure(verdict);
     }
   }

@@ -10,6 +10,7 @@ import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.ForwardingErrors;
 import dev.ordinal.server.error.RequestFailure;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,9 @@ final class PendingWrite {
   private static final Backoff AFTER_OVERLOAD =
       new Backoff(Duration.ofMillis(20), Duration.ofMillis(500));
 
+  /** With less time left, an overloaded leader may not give the outcome in time. */
+  private static final long RESERVE_NANOS = Duration.ofSeconds(1).toNanos();
+
   /** A write is light if it is small, and its connection has only a few pending. */
   private static final int LIGHT_BYTES_MAX = 4 << 10;
 
@@ -31,7 +35,9 @@ final class PendingWrite {
   private final Payload command;
   private final boolean isTransaction;
   private final boolean isRenewal;
+  private final List<Long> renewed;
   private final Waiter waiter;
+  private final long reserveNanos;
   private final WriteCallback callback;
 
   private volatile boolean isLight;
@@ -53,7 +59,9 @@ final class PendingWrite {
     this.command = Payload.wrap(CommandEncoder.encode(command));
     this.isTransaction = command instanceof Command.Submit;
     this.isRenewal = command instanceof Command.KeepAlive;
+    this.renewed = command instanceof Command.KeepAlive renewal ? renewal.leases() : List.of();
     this.waiter = waiter;
+    this.reserveNanos = Math.min(RESERVE_NANOS, (waiter.deadlineNanos() - notBeforeNanos) / 2);
     this.callback = callback;
   }
 
@@ -72,6 +80,11 @@ final class PendingWrite {
   /** A renewal of leases is idempotent, so even an undetermined one is sent again. */
   boolean isRenewal() {
     return isRenewal;
+  }
+
+  /** The leases that it renews. */
+  List<Long> renewed() {
+    return renewed;
   }
 
   Waiter waiter() {
@@ -120,9 +133,22 @@ final class PendingWrite {
     return true;
   }
 
-  /** Whether it pauses after an overload. Without a leader it does not, so failover stays fast. */
+  /**
+   * Whether it pauses after an overload, which near its deadline is for good. Without a leader it
+   * does not, so failover stays fast.
+   */
   synchronized boolean isBackingOff(long nowNanos) {
-    return nowNanos - notBeforeNanos < 0;
+    boolean isTooLate =
+        !isRenewal
+            && lastFailure != null
+            && lastFailure.reason() == ErrorReason.OVERLOADED
+            && waiter.deadlineNanos() - nowNanos < reserveNanos;
+    return isTooLate || nowNanos - notBeforeNanos < 0;
+  }
+
+  /** Whether no attempt is under way, and nobody would get the result of another. */
+  synchronized boolean isUnwanted() {
+    return state == State.WAITING && waiter.isGone().getAsBoolean();
   }
 
   synchronized boolean isAnswered() {

@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.IntSupplier;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,6 +68,7 @@ public final class WriteRouter implements AutoCloseable {
       int node,
       IntSupplier leader,
       Watermark appliedSlots,
+      LongPredicate knowsLease,
       BiConsumer<@Nullable AuthorizedCall, List<Write>> submit) {}
 
   WriteRouter(Local local, LeaderLinks.Network network) {
@@ -92,6 +94,7 @@ public final class WriteRouter implements AutoCloseable {
             port.node(),
             () -> replica.consensus().leader(),
             replica.progress().slots(),
+            lease -> replica.journal().leaseHeader(lease) != null,
             writes::submit),
         new LeaderLinks.Network(port::dial, port::hello, port.loop()));
   }
@@ -174,12 +177,17 @@ public final class WriteRouter implements AutoCloseable {
           }
         };
     Watermark applied = local.appliedSlots();
-    if (applied.value() >= slot) {
+    if (applied.value() >= slot || renewsKnownLeases(write)) {
       answer.run();
     } else {
       applied.whenReached(slot, answer);
       write.onEnd(() -> applied.forget(slot, answer));
     }
+  }
+
+  /** A renewal changes nothing that a client can read, so it need not wait for a long slot. */
+  private boolean renewsKnownLeases(PendingWrite write) {
+    return write.isRenewal() && write.renewed().stream().allMatch(local.knowsLease()::test);
   }
 
   private void abandon(PendingWrite write) {
@@ -220,7 +228,9 @@ public final class WriteRouter implements AutoCloseable {
       sweepSoon();
     }
     long now = System.nanoTime();
-    pending.stream().filter(write -> write.isOverdue(now)).forEach(this::abandon);
+    pending.stream()
+        .filter(write -> write.isOverdue(now) || write.isUnwanted())
+        .forEach(this::abandon);
     links.dropAnswered();
     links.follow(local.leader().getAsInt());
     for (int left = parked.size(); left > 0; left--) {

@@ -29,6 +29,9 @@ public final class StallDetector {
   /** A longer gap between samples is a pause of the whole process, in which nothing could run. */
   private static final long STEP_NANOS_MAX = Duration.ofSeconds(1).toNanos();
 
+  /** This much of every slot counts, so that a replica which is always too slow is noticed. */
+  private static final long LONG_SLOT_NANOS = Duration.ofMillis(600).toNanos();
+
   /** A thread that works on one thing for longer is in an endless loop. */
   private static final long WORK_NANOS_MAX = Duration.ofMinutes(1).toNanos();
 
@@ -110,7 +113,7 @@ public final class StallDetector {
     slotBeganNanos = isSameSlot ? slotBeganNanos : nowNanos;
     isApplying =
         isSameSlot && sample.working.contains(APPLY) && nowNanos - slotBeganNanos < WORK_NANOS_MAX;
-    lagClockNanos += isApplying ? 0 : stepNanos;
+    lagClockNanos += isApplying && nowNanos - slotBeganNanos > LONG_SLOT_NANOS ? 0 : stepNanos;
   }
 
   /** An entry that has waited for an election says nothing about the disks. */

@@ -139,14 +139,8 @@ public final class Admission {
       }
       effect = isActing ? null : nextEffect();
     }
-    try {
-      for (; effect != null; effect = nextEffect()) {
-        effect.run();
-      }
-    } finally {
-      if (effect != null) {
-        stopActing();
-      }
+    for (; effect != null; effect = nextEffect()) {
+      effect.run();
     }
   }
 
@@ -154,10 +148,6 @@ public final class Admission {
     Runnable next = effects.poll();
     isActing = next != null;
     return next;
-  }
-
-  private synchronized void stopActing() {
-    isActing = false;
   }
 
   private final class Decisions implements Backlog.Output {

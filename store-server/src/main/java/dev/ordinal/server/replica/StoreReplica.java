@@ -157,7 +157,7 @@ public final class StoreReplica implements AutoCloseable {
     switch (tickets.redeem(ticket)) {
       case Tickets.Pending.Submitted(int count, _, _, ProposalCallback caller, _) -> {
         counts.notLogged(verdict, count);
-        caller.onConsensusFailure(verdict);
+        JournalApplier.toCaller(() -> caller.onConsensusFailure(verdict));
         admission.failed(ticket);
       }
       case Tickets.Pending.Reading(ReadIndexCallback reader, Clocks.Moment asked) ->

@@ -52,7 +52,8 @@ class RenewalsTest {
   void aLeaseThatAnEarlierCommandRevokesIsNeverCalledAlive() {
     state.hold();
     var _ = submit(new Command.RevokeLease(2));
-    assertThat(outcomeOfSecondLease()).isEqualTo(ended(2L));
+    assertThat(submit(new Command.KeepAlive(List.of(1L, 2L), List.of())).join())
+        .isEqualTo(ended(2L));
   }
 
   @Test

@@ -119,7 +119,11 @@ class WriteRouterTest {
     router =
         new WriteRouter(
             new WriteRouter.Local(
-                1, leader::get, applied.watermark(), (_, writes) -> submittedHere.addAll(writes)),
+                1,
+                leader::get,
+                applied.watermark(),
+                _ -> false,
+                (_, writes) -> submittedHere.addAll(writes)),
             new LeaderLinks.Network(
                 _ -> loops.dial(address, 1 << 20),
                 node -> Hello.newBuilder().setTo(node).build(),

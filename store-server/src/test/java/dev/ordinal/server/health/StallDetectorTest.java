@@ -81,6 +81,17 @@ class StallDetectorTest {
   }
 
   @Test
+  void aFollowerThatNeedsTwiceAsLongForEachLongSlotIsStalled() {
+    working = Set.of(StallDetector.APPLY);
+    for (int slot = 0; slot < 20; slot++) {
+      decided += 2;
+      applied++;
+      pass(1_000);
+    }
+    assertThat(stalls).isNotEmpty();
+  }
+
+  @Test
   void workThatNeverEndsIsAStall() {
     decided = 1;
     isBlocked = true;

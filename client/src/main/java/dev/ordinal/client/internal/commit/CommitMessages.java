@@ -23,13 +23,19 @@ final class CommitMessages {
 
   private CommitMessages() {}
 
-  /** Many transactions in one frame of the stream. */
+  /**
+   * Many transactions in one frame of the stream, before they count as sent. Its timeout ignores
+   * those that may have happened, because no refusal could make their outcome known.
+   */
   static CommitFrame frame(List<PendingCommit> batch, long nowNanos) {
     UnknownFieldSet.Field.Builder all = UnknownFieldSet.Field.newBuilder();
     long millisLeft = Integer.MAX_VALUE;
     for (PendingCommit commit : batch) {
       all.addLengthDelimited(tagged(commit));
-      millisLeft = Math.min(millisLeft, TimeUnit.NANOSECONDS.toMillis(commit.nanosLeft(nowNanos)));
+      if (!commit.mayHaveHappened()) {
+        millisLeft =
+            Math.min(millisLeft, TimeUnit.NANOSECONDS.toMillis(commit.nanosLeft(nowNanos)));
+      }
     }
     return CommitFrame.newBuilder()
         .setRunsRead(true)

@@ -190,6 +190,7 @@ public final class Committer implements CommitPath.Events {
     }
     if (present != null) {
       path = null;
+      margin.forget();
       present.abandon("another replica leads");
     }
     CommitPath opened = open(leader);
@@ -350,6 +351,7 @@ public final class Committer implements CommitPath.Events {
   public void onEnd(CommitPath ended) {
     if (ended.equals(path)) {
       path = null;
+      margin.forget();
       replicas.leaderFailed(ended.address());
       pause(0);
     }

@@ -8,8 +8,13 @@ import java.time.Duration;
  * outcome at all. There is no margin while the store is silent, as in a failover.
  */
 final class SendMargin {
+  /** The reserve for pauses grows with the time of an answer, and so with the load. */
+  private static final int RESERVE_FACTOR = 8;
+
+  private static final long RESERVE_NANOS_MIN = Duration.ofMillis(20).toNanos();
+
   /** More than the leader's own reserve, so that the leader rarely has to refuse. */
-  private static final long RESERVE_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long RESERVE_NANOS_MAX = Duration.ofSeconds(1).toNanos();
 
   private static final long VALID_NANOS = Duration.ofSeconds(3).toNanos();
 
@@ -24,8 +29,18 @@ final class SendMargin {
   /** The store has decided {@code commit}, or refused it as overloaded. */
   void answered(PendingCommit commit, long nowNanos) {
     long took = nowNanos - commit.sentNanos();
-    nanos = Math.min(took + took / 2 + RESERVE_NANOS, nanosMax);
+    nanos =
+        Math.min(
+            took
+                + took / 2
+                + Math.min(RESERVE_FACTOR * took + RESERVE_NANOS_MIN, RESERVE_NANOS_MAX),
+            nanosMax);
     notedNanos = nowNanos;
+  }
+
+  /** The path has ended, and the next one may be quick. */
+  void forget() {
+    nanos = 0;
   }
 
   /** A transaction that may have happened is sent again in any case, to learn its outcome. */

@@ -111,6 +111,7 @@ final class StreamPath implements CommitPath {
   public void send(List<PendingCommit> batch) {
     sentBeforeLastFrame = sent;
     long now = loop.nanoTime();
+    CommitFrame frame = CommitMessages.frame(batch, now);
     for (PendingCommit commit : batch) {
       commit.sent(++sent, now);
       unansweredBytes += commit.encoded().size();
@@ -118,7 +119,7 @@ final class StreamPath implements CommitPath {
     }
     credit -= batch.size();
     noteOldest();
-    call.sendMessage(CommitMessages.frame(batch, now));
+    call.sendMessage(frame);
   }
 
   /**

@@ -61,13 +61,11 @@ final class UnaryPath implements CommitPath {
   @Override
   public void send(List<PendingCommit> batch) {
     ManagedChannel channel = replicas.channelAfterFailure(address);
-    long now = loop.nanoTime();
-    long attemptNanos = patience.at(now).toNanos();
+    Duration timeout = patience.at(loop.nanoTime());
     for (PendingCommit commit : batch) {
-      Duration timeout = Duration.ofNanos(Math.min(attemptNanos, commit.nanosLeft(now)));
       ClientCall<CommitRequest, CommitReply> call =
           channel.newCall(StoreGrpc.getCommitMethod(), loop.deadline(timeout));
-      commit.sent(0, now);
+      commit.sent(0, loop.nanoTime());
       unanswered.put(commit, call);
       Runnable leave = () -> call.cancel("another replica leads", null);
       replicas.leaderCheck().watch(address, leave);

@@ -10,6 +10,7 @@ import dev.ordinal.journal.feed.Subscription;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.retention.NotRetained;
+import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.placer.Commit;
 import dev.ordinal.placer.Placer;
@@ -210,7 +211,9 @@ final class Term {
     Submission submission = new Submission(commit);
 
     Client author = commit.author();
-    if (author == null) {
+    if (commit.command() instanceof Command.KeepAlive renewal) {
+      store.submitInternal(renewal, submission::onOutcome, submission::onNoOutcome);
+    } else if (author == null) {
       store.submitTrusted(commit.command(), submission);
     } else {
       Payload encoded = Payload.wrap(CommandEncoder.encodeSent(commit.transaction()));
