@@ -53,6 +53,19 @@ class LastingFaultRulesTest {
         .isTrue();
   }
 
+  @Test
+  void aLongSlotDoesNotHideAHungLog() {
+    Subject leader = Subject.leading(Settings.DEFAULT, Subject.empty());
+    leader.persisted();
+    leader.propose(1, "hangs");
+    boolean hasSteppedDown = false;
+    for (int tick = 0; tick < 2 * TIMEOUT && !hasSteppedDown; tick++) {
+      leader.step(new Event.Applying());
+      hasSteppedDown = tickBesideFollowersThatHaveApplied(leader);
+    }
+    assertThat(hasSteppedDown).isTrue();
+  }
+
   /** Returns whether the leader has stepped down. */
   private static boolean tickBesideFollowersThatHaveApplied(Subject leader) {
     for (Action action : leader.tick(1)) {

@@ -238,7 +238,7 @@ public final class WriteRouter implements AutoCloseable {
       if (write == null || write.isAnswered()) {
         continue;
       }
-      if (write.isBackingOff(now)) {
+      if (write.isBackingOff(now) || write.isUnwanted()) {
         parked.add(write);
       } else {
         route(write);

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,8 @@ class WriteRouterTest {
 
   private final EventLoops loops = new EventLoops("test", 1);
   private final AtomicInteger leader = new AtomicInteger(2);
+  private final AtomicBoolean isGone = new AtomicBoolean();
+  private long connection = 1;
   private final ManualWatermark applied = new ManualWatermark();
   private final BlockingQueue<Received> received = new LinkedBlockingQueue<>();
   private final BlockingQueue<Write> submittedHere = new LinkedBlockingQueue<>();
@@ -98,8 +101,6 @@ class WriteRouterTest {
     public void onCompleted() {}
   }
 
-  private long connection = 1;
-
   @BeforeEach
   void start() throws IOException {
     others =
@@ -122,7 +123,7 @@ class WriteRouterTest {
                 1,
                 leader::get,
                 applied.watermark(),
-                _ -> false,
+                lease -> lease == 5,
                 (_, writes) -> submittedHere.addAll(writes)),
             new LeaderLinks.Network(
                 _ -> loops.dial(address, 1 << 20),
@@ -145,7 +146,7 @@ class WriteRouterTest {
     router.write(
         null,
         command,
-        Waiter.of(new Sender("", connection), System.nanoTime(), timeout.toNanos(), () -> false),
+        Waiter.of(new Sender("", connection), System.nanoTime(), timeout.toNanos(), isGone::get),
         callback);
     return result;
   }
@@ -235,6 +236,26 @@ class WriteRouterTest {
     next().answer(new WriteResult.Decided(renewed, 0));
 
     assertThat(renewal.join()).isEqualTo(renewed);
+  }
+
+  @Test
+  void aRenewalOfAKnownLeaseDoesNotWaitForThisReplicaToApplyIt() {
+    CompletableFuture<Object> renewal = write(new Command.KeepAlive(List.of(5L), List.of()), LONG);
+    Outcome renewed = new Outcome.KeptAlive(List.of(), List.of());
+    next().answer(new WriteResult.Decided(renewed, 1_000));
+
+    assertThat(renewal.join()).isEqualTo(renewed);
+  }
+
+  @Test
+  void aWriteThatNobodyAwaitsIsNotSentAgain() {
+    CompletableFuture<Object> result = write(ForwardingTest.put("key"), Duration.ofDays(1));
+    Received first = next();
+    isGone.set(true);
+    first.answer(new WriteResult.Failed(Errors.overloaded("commands", 1, 1)));
+
+    assertThat(result.join()).isEqualTo(ErrorReason.OVERLOADED);
+    assertThat(count(WriteFigures.Event.FORWARDED)).isEqualTo(1);
   }
 
   @Test
