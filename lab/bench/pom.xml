@@ -15,6 +15,10 @@
   <dependencies>
     <dependency>
       <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-common</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-client</artifactId>
     </dependency>
     <dependency>
@@ -28,6 +32,10 @@
     <dependency>
       <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-terminal</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-api</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.guava</groupId>

@@ -8,6 +8,7 @@ import dev.ordinal.testbed.Archive;
 import dev.ordinal.testbed.Program;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -172,6 +173,33 @@ class BenchmarksIT {
                     + " --rows slow-disks,cut-leader --seconds 1 --limit 120"))
         .containsPattern("`slow-disks` \\|" + fourPauses)
         .containsPattern("`cut-leader` \\|" + fourPauses);
+  }
+
+  @Test
+  void aProbeIsMeasuredBesideEachKindOfNeighbour() throws Exception {
+    requireRoot();
+    LabScript.requireFolder("ETCD_BIN", "ORDINAL_ETCD");
+    Map<String, String> results =
+        Map.of(
+            "bulk-load", "4 of 4 transactions",
+            "overload", "[1-9]\\d* % of the peak",
+            "large-values", "(?!0\\.0)[\\d.]+ values a second",
+            "large-deletion", "2,048 keys deleted",
+            "lease-storm", "[1-9]\\d* of 100 leases .* keys gone",
+            "tls-failover", "10 of 10 clients committed");
+
+    String table =
+        shell(
+            "\"$ORDINAL\" bench faults --etcd \"$ETCD_BIN/etcd\" --divide 100 --seconds 1"
+                + " --limit 120 --rows "
+                + String.join(",", results.keySet()));
+
+    for (String system : List.of("ordinal", "etcd")) {
+      results.forEach((row, result) ->
+          assertThat(table)
+              .containsPattern(
+                  "`%s` \\| %s (\\| [\\d.]+ s ){2}.*\\| %s".formatted(row, system, result)));
+    }
   }
 
   @Test

@@ -15,7 +15,7 @@ record FaultTrial(Duration window, Duration limit) {
   private static final Duration START_MAX = Duration.ofMinutes(2);
 
   Pause measure(FaultedStore system, LastingFault fault) throws IOException, InterruptedException {
-    try (HostedStore store = new HostedStore(system)) {
+    try (HostedStore store = new HostedStore(system, false)) {
       store.start();
       try (PulseLoad load = new PulseLoad(system, fault.valueBytes())) {
         requireEvents(system, load);

@@ -2,15 +2,10 @@ package dev.ordinal.bench.faults;
 
 import dev.ordinal.bench.system.OrdinalSystem;
 import dev.ordinal.bench.system.SystemFailure;
-import dev.ordinal.client.Key;
-import dev.ordinal.client.OrderId;
+import dev.ordinal.client.ClientBuilder;
 import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.client.Outcome;
-import dev.ordinal.client.Subscription;
-import dev.ordinal.client.Transaction;
-import dev.ordinal.client.Value;
+import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.local.Launcher;
-import dev.ordinal.local.Leaders;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -22,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The store of this build and its Java client, with their defaults but for the memory. */
 final class FaultedOrdinal implements FaultedStore {
-  private static final Key KEY = Key.of("pulse");
+  private static final String MEMORY = "--memory=512m";
 
   @Override
   public String name() {
@@ -35,7 +30,8 @@ final class FaultedOrdinal implements FaultedStore {
   }
 
   @Override
-  public List<List<String>> prepare(List<Path> folders) throws IOException, InterruptedException {
+  public List<List<String>> prepare(List<Path> folders, @Nullable Certificates tls)
+      throws IOException, InterruptedException {
     String members =
         Hosts.NODES.stream()
             .map(node -> "%d=%s:7101/%s".formatted(node, Hosts.address(node), address(node)))
@@ -52,9 +48,13 @@ final class FaultedOrdinal implements FaultedStore {
         throw new SystemFailure("cannot format a replica: " + said.strip());
       }
     }
-    return Hosts.NODES.stream()
-        .map(node -> command("server", folders, node, "--memory=512m"))
-        .toList();
+    return Hosts.NODES.stream().map(node -> server(folders, node, tls)).toList();
+  }
+
+  private static List<String> server(List<Path> folders, int node, @Nullable Certificates tls) {
+    return tls == null
+        ? command("server", folders, node, MEMORY)
+        : command("server", folders, node, MEMORY, "--tls-cert=" + tls.node(node), "--require-tls");
   }
 
   private static List<String> command(String verb, List<Path> folders, int node, String... more) {
@@ -69,37 +69,14 @@ final class FaultedOrdinal implements FaultedStore {
   }
 
   @Override
-  public Client connect() {
+  public Client connect(ClientSetup setup) {
+    Certificates tls = setup.tls();
+    ClientBuilder builder =
+        OrdinalClient.builder(Hosts.NODES.stream().map(FaultedOrdinal::address).toList())
+            .commitTimeout(setup.timeout())
+            .readTimeout(setup.timeout())
+            .tls(tls == null ? null : TlsSettings.of(tls.client()));
     return new JavaClient(
-        OrdinalClient.connect(Hosts.NODES.stream().map(FaultedOrdinal::address).toList()));
-  }
-
-  private record JavaClient(OrdinalClient client) implements Client {
-    @Override
-    public int leader() {
-      return Leaders.present(client).stream().mapToInt(each -> each.node()).findFirst().orElse(0);
-    }
-
-    @Override
-    public void put(byte[] value, Runnable acknowledged) {
-      var _ =
-          client
-              .commitAsync(Transaction.blind().put(KEY, Value.of(value)).build())
-              .thenAccept(outcome -> {
-                if (outcome instanceof Outcome.Committed) {
-                  acknowledged.run();
-                }
-              });
-    }
-
-    @Override
-    public void subscribe(Runnable received) {
-      Subscription _ = client.subscribe(OrderId.NONE, List.of(KEY), _ -> received.run());
-    }
-
-    @Override
-    public void close() {
-      client.close();
-    }
+        setup.sharesThreads() ? builder.build(SharedTransport.next()) : builder.build());
   }
 }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Three new replicas, each on its own host. Closing ends them, and deletes their data. */
 final class HostedStore implements AutoCloseable {
@@ -19,22 +20,35 @@ final class HostedStore implements AutoCloseable {
   private final FaultedStore store;
   private final Hosts hosts = new Hosts();
   private final Path folder = Files.createTempDirectory("ordinal-bench-faults-");
+  private final boolean usesTls;
   private final List<HostedReplica> replicas = new CopyOnWriteArrayList<>();
   private final EndedOnce end = EndedOnce.by(this::end);
+  private @Nullable Certificates tls;
 
   /** Nothing runs yet. */
-  HostedStore(FaultedStore store) throws IOException {
+  HostedStore(FaultedStore store, boolean usesTls) throws IOException {
     this.store = store;
+    this.usesTls = usesTls;
   }
 
   /** Starts the replicas, and waits until one of them leads. */
   void start() throws IOException, InterruptedException {
-    List<List<String>> commands =
-        store.prepare(Hosts.NODES.stream().map(node -> folder.resolve("node-" + node)).toList());
+    tls = usesTls ? Certificates.issue(folder.resolve("certs")) : null;
+    List<Path> folders = Hosts.NODES.stream().map(node -> folder.resolve("node-" + node)).toList();
+    List<List<String>> commands = store.prepare(folders, tls);
     for (int node : Hosts.NODES) {
       replicas.add(new HostedReplica(hosts.on(node, commands.get(node - 1)), log(node)));
     }
     int _ = awaitLeader();
+  }
+
+  FaultedStore system() {
+    return store;
+  }
+
+  /** Null if the replicas use plaintext. */
+  @Nullable Certificates tls() {
+    return tls;
   }
 
   Hosts hosts() {
@@ -48,7 +62,7 @@ final class HostedStore implements AutoCloseable {
   /** Call it only while all replicas should run. */
   int awaitLeader() throws IOException, InterruptedException {
     long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(LEADER_SECONDS_MAX);
-    try (FaultedStore.Client client = store.connect()) {
+    try (FaultedStore.Client client = store.connect(FaultedStore.ClientSetup.light(tls))) {
       while (System.nanoTime() - until < 0) {
         int leader = client.leader();
         if (leader > 0) {

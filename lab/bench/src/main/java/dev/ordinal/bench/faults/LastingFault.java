@@ -3,10 +3,9 @@ package dev.ordinal.bench.faults;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 
 /** A row of the benchmark. No fault is ever repaired, and each leaves a healthy majority. */
-enum LastingFault {
+enum LastingFault implements Row {
   KILLED_LEADER("the leader is killed", LastingFault::kill),
   SILENT_LEADER(
       "the leader's host loses power", (store, leader) -> cut(store, leader, Hosts.all(), 100)),
@@ -64,11 +63,6 @@ enum LastingFault {
   LastingFault(String description, Strike strike) {
     this.description = description;
     this.strike = strike;
-  }
-
-  /** As {@code --rows} names it. */
-  String id() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   String description() {

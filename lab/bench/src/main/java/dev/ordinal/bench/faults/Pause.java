@@ -18,6 +18,10 @@ record Pause(double writesSeconds, double subscribersSeconds) {
     return rounds.stream().mapToDouble(figure).sorted().toArray()[rounds.size() / 2];
   }
 
+  double longestSeconds() {
+    return Math.max(writesSeconds, subscribersSeconds);
+  }
+
   boolean hasEnded() {
     return Double.isFinite(writesSeconds) && Double.isFinite(subscribersSeconds);
   }

@@ -1,8 +1,11 @@
 package dev.ordinal.bench.faults;
 
+import dev.ordinal.bench.faults.FaultedStore.Answer;
+import dev.ordinal.bench.faults.FaultedStore.ClientSetup;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -10,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 /** One client that starts writes at a fixed rate, and subscribers with their own connections. */
 final class PulseLoad implements AutoCloseable {
+  private static final String KEY = "pulse";
   private static final long PERIOD_MILLIS = 20;
 
   /** A subscriber may begin at a random replica. With this many, a replica rarely has none. */
@@ -24,19 +28,25 @@ final class PulseLoad implements AutoCloseable {
     for (int i = 0; i < SUBSCRIBERS; i++) {
       Gaps records = new Gaps(System.nanoTime());
       subscribers.add(records);
-      clients.add(store.connect());
-      clients.getLast().subscribe(() -> records.event(System.nanoTime()));
+      clients.add(store.connect(ClientSetup.light(null)));
+      clients.getLast().subscribe(KEY, () -> records.event(System.nanoTime()));
     }
-    FaultedStore.Client writer = store.connect();
+    FaultedStore.Client writer = store.connect(ClientSetup.light(null));
     clients.add(writer);
     SplittableRandom random = new SplittableRandom(1);
     Runnable put =
         () -> {
           byte[] incompressible = new byte[valueBytes];
           random.nextBytes(incompressible);
-          writer.put(incompressible, () -> writes.event(System.nanoTime()));
+          var _ = writer.put(Map.of(KEY, incompressible)).send().thenAccept(this::answered);
         };
     var _ = timer.scheduleAtFixedRate(put, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private void answered(Answer answer) {
+    if (answer == Answer.COMMITTED) {
+      writes.event(System.nanoTime());
+    }
   }
 
   void reset() {
