@@ -66,11 +66,16 @@ final class Crowd implements AutoCloseable {
     return value;
   }
 
-  /** The time of {@code write} without other load. A first attempt opens the connection. */
+  /** Commits {@code write} as a step of the preparation. */
+  void commit(FaultedStore.Write write) {
+    require(write.send().join() == Answer.COMMITTED, "commit a transaction");
+  }
+
+  /** The time of {@code write} without other load, when it is sent for the second time. */
   double secondsAlone(FaultedStore.Write write) {
-    require(write.send().join() == Answer.COMMITTED, "commit a transaction");
+    commit(write);
     long began = System.nanoTime();
-    require(write.send().join() == Answer.COMMITTED, "commit a transaction");
+    commit(write);
     return secondsSince(began);
   }
 

@@ -36,8 +36,8 @@ import tools.jackson.databind.json.JsonMapper;
     },
     footer = {
       "",
-      "Exit codes: 0 measured, 1 Ordinal did not recover or lost the probe's lease, 2 wrong arguments, 3 a"
-          + " system did not answer before a fault, 70 a fault of this program."
+      "Exit codes: 0 measured, 1 Ordinal did not recover or lost the probe's lease, 2 wrong"
+          + " arguments, 3 a system did not answer before a fault, 70 a fault of this program."
     })
 public final class FaultsCommand implements Callable<Integer> {
   private static final int OK = 0;
@@ -88,7 +88,8 @@ public final class FaultsCommand implements Callable<Integer> {
       paramLabel = "SECONDS",
       converter = Grammar.Seconds.class,
       description =
-          "Give up this long after the fault, or after the neighbours' work (default: ${DEFAULT-VALUE}).")
+          "Give up this long after the fault, or after the neighbours' work (default:"
+              + " ${DEFAULT-VALUE}).")
   private int limit = 30;
 
   @Within(min = 1, max = 1_000)

@@ -30,6 +30,7 @@ final class LargeValues implements Neighbour.Load {
       byte[] value = crowd.incompressible(Value.BYTES_MAX);
       idle.add(crowd.connect(ClientSetup.TIMEOUT).put(Map.of("value/" + i, value)));
     }
+    idle.forEach(crowd::commit); // Opens the connections in turn.
     secondsAlone = crowd.secondsAlone(idle.element());
   }
 

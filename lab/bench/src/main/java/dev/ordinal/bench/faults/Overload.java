@@ -43,6 +43,7 @@ final class Overload implements Neighbour.Load {
     for (int i = 0; i < crowd.size(TRANSACTIONS); i++) {
       writes.add(clients.get(i % clients.size()).put(crowd.rows("overload/", i, PUTS)));
     }
+    writes.subList(0, clients.size()).forEach(crowd::commit); // Opens the connections in turn.
     findPeak();
     crowd.require(peak > 0, "commit a transaction");
   }
