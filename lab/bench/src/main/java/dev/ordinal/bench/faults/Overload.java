@@ -52,7 +52,7 @@ final class Overload implements Neighbour.Load {
     Duration window = crowd.duration().dividedBy(WINDOWS_IN_DURATION);
     Tally tally = new Tally(IN_FLIGHT_AT_PEAK);
     boolean grows = true;
-    for (int i = 0; i < WINDOWS_MAX && grows; i++) {
+    for (int i = 0; i < WINDOWS_IN_DURATION || (grows && i < WINDOWS_MAX); i++) {
       long began = System.nanoTime();
       int before = tally.count(Answer.COMMITTED);
       while (System.nanoTime() - began < window.toNanos()) {

@@ -37,15 +37,25 @@ final class TlsFailover implements Neighbour.Load {
       Client client = crowd.connect(ClientSetup.TIMEOUT);
       Write put = client.put(crowd.rows("agent/", i, 1));
       puts.add(put);
-      tally.send(() ->
-          client
-              .holdLease(TTL, lostLeases::incrementAndGet)
-              .thenCompose(_ -> put.send())
-              .exceptionally(_ -> Answer.REFUSED));
+      tally.send(() -> join(client, put));
     }
     tally.drain();
     crowd.require(tally.hasAllCommitted(), "serve all clients");
     leader = crowd.store().awaitLeader();
+  }
+
+  private CompletableFuture<Answer> join(Client client, Write put) {
+    long until = System.nanoTime() + Crowd.PATIENCE.toNanos();
+    Write grant =
+        () ->
+            client
+                .holdLease(TTL, lostLeases::incrementAndGet)
+                .handle((_, failure) -> failure == null ? Answer.COMMITTED : Answer.UNKNOWN);
+    return insist(grant, until)
+        .thenCompose(answer ->
+            answer == Answer.COMMITTED
+                ? insist(put, until)
+                : CompletableFuture.completedFuture(answer));
   }
 
   @Override
