@@ -9,9 +9,11 @@ import dev.ordinal.chaos.cluster.ChaosCluster;
 import dev.ordinal.chaos.cluster.ProcessCluster;
 import dev.ordinal.chaos.fault.Fault;
 import dev.ordinal.chaos.fault.Faults;
+import dev.ordinal.chaos.fault.GreedyNeighbours;
 import dev.ordinal.chaos.history.Check;
 import dev.ordinal.chaos.history.ClientRole;
 import dev.ordinal.chaos.history.Told;
+import dev.ordinal.chaos.load.Probe;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.admin.AccessRule;
 import dev.ordinal.client.tls.TlsSettings;
@@ -20,6 +22,7 @@ import dev.ordinal.local.LocalTls;
 import dev.ordinal.testbed.Ordinal;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -44,10 +47,22 @@ class ChaosIT {
 
   @Test
   void everyPromiseIsKeptWhileAFewClientsCommit(TestInfo test) throws Exception {
-    RunResult result = run(Seed.of(2, test), "kill-leader,cut-leader", 3, 1);
+    Seed seed = Seed.of(2, test);
+    List<Fault> faults = new ArrayList<>(named("kill-leader,cut-leader"));
+    faults.add(GreedyNeighbours.fault("bulk", "a bulk load", each -> each.loadInBulk(3_000)));
+    RunResult result;
+    try (ChaosCluster cluster =
+        ProcessCluster.start(Servers.faultyLauncher(seed.processors()), 3, folder)) {
+      result =
+          ChaosRun.run(new Scenario(seed.value(), 3, 3, 1, faults), cluster, System.out::println);
+    }
 
+    // Other tests share the processors, and can starve a replica until it rightly ends its streams.
+    assertThat(result.complaints())
+        .as("%s; see %s", seed, folder)
+        .allMatch(complaint -> complaint.contains(Probe.ENDED_STREAM));
     assertThat(result.checks())
-        .filteredOn(check -> !isOfViews(check))
+        .filteredOn(check -> !isOfViews(check) && (!isOfProbe(check) || result.late().isEmpty()))
         .allMatch(check -> check.checked() > 0);
     assertThat(result.history().commits())
         .filteredOn(commit -> result.history().isBy(ClientRole.PARTIAL_MIRROR, commit))
@@ -159,6 +174,30 @@ class ChaosIT {
         .matches(check -> check.checked() > 0);
   }
 
+  @Tag("long")
+  @Tag("alone") // Only the neighbours may compete with the probe.
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "14 | bulk-load,large-deletion,lease-storm",
+        "15 | double-rate,large-values,overload,huge-requests,slow-subscribers",
+      })
+  void aProbeIsUnharmedDuring(long seed, String names, TestInfo test) throws Exception {
+    assertThat(run(Seed.of(seed, test), names, 4, 1).checks())
+        .filteredOn(ChaosIT::isOfProbe)
+        .singleElement()
+        .matches(check -> check.checked() == named(names).size());
+  }
+
+  private static List<Fault> named(String names) {
+    return Stream.of(names.split(",")).map(Faults.ofProcesses()::named).toList();
+  }
+
+  private static boolean isOfProbe(Check check) {
+    return check.guarantee().equals("neighbours harm no light client");
+  }
+
   private static boolean isOfViews(Check check) {
     return check.guarantee().equals("views advance during lasting faults");
   }
@@ -172,8 +211,7 @@ class ChaosIT {
 
   private RunResult run(Seed seed, ChaosCluster cluster, String names, int clients, int seconds)
       throws Exception {
-    List<Fault> faults = Stream.of(names.split(",")).map(Faults.ofProcesses()::named).toList();
-    Scenario scenario = new Scenario(seed.value(), 3, clients, seconds, faults);
+    Scenario scenario = new Scenario(seed.value(), 3, clients, seconds, named(names));
     RunResult result = ChaosRun.run(scenario, cluster, System.out::println);
     assertThat(result.complaints()).as("%s; see %s", seed, folder).isEmpty();
     assertThat(result.history().operations())

@@ -13,6 +13,7 @@ import dev.ordinal.chaos.load.ClientDriver;
 import dev.ordinal.chaos.load.EtcdLoad;
 import dev.ordinal.chaos.load.FailureText;
 import dev.ordinal.chaos.load.Load;
+import dev.ordinal.chaos.load.Probe;
 import dev.ordinal.chaos.load.RecordedLoad;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
@@ -42,6 +43,10 @@ public final class ChaosRun {
   private static final long COMMITS = 50;
 
   private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  /** A put may have to wait for the largest deletion. */
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(30);
+
   private static final int HOLD_MILLIS_MIN = 500;
   private static final int HOLD_MILLIS_MAX = 5_000;
 
@@ -174,10 +179,10 @@ public final class ChaosRun {
     while (!allStruck || System.nanoTime() - until < 0) {
       Fault fault = next.remove();
       scene.awaitHealthy();
-      if (fault.lasts()) {
-        strikeLasting(fault, backup);
-      } else {
-        strike(fault, () -> hold(fault));
+      switch (fault.kind()) {
+        case BRIEF -> strike(fault, () -> hold(fault));
+        case LASTING -> strikeLasting(fault, backup);
+        case GREEDY -> strikeBesideProbe(fault);
       }
       if (next.isEmpty()) {
         allStruck = true;
@@ -190,6 +195,20 @@ public final class ChaosRun {
     List<Fault> faults = new ArrayList<>(scenario.faults());
     Collections.shuffle(faults, random);
     return new ArrayDeque<>(faults);
+  }
+
+  private void strikeBesideProbe(Fault fault) throws IOException, InterruptedException {
+    try (Probe probe = new Probe(scene.cluster().addresses(), PROBE_TIMEOUT)) {
+      strike(fault, () -> hold(fault));
+      List<String> harms =
+          probe.finish().stream().map(harm -> harm + ", during " + fault.name()).toList();
+      SystemLoad systemLoad = SystemLoad.now();
+      if (!harms.isEmpty() && systemLoad.isTooMuch()) {
+        harms.forEach(harm -> cameLate(harm, systemLoad));
+      } else {
+        findings.probed(harms);
+      }
+    }
   }
 
   private void strikeLasting(Fault fault, BackupWatch backup)

@@ -5,6 +5,7 @@ import dev.ordinal.chaos.history.Check;
 import dev.ordinal.chaos.history.Guarantee;
 import dev.ordinal.chaos.history.History;
 import dev.ordinal.chaos.load.Agreement;
+import dev.ordinal.chaos.load.Probe;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,7 +18,9 @@ final class Findings {
   private final List<String> outages = new ArrayList<>();
   private final List<String> otherErrors = new ArrayList<>();
   private final List<String> stalls = new ArrayList<>();
+  private final List<String> harms = new ArrayList<>();
   private long lastingFaults;
+  private long neighbours;
   private long replicas;
   private long restoredOrders;
   private long recoveries;
@@ -50,6 +53,12 @@ final class Findings {
     stalls.add("STALLED_VIEW: " + why);
   }
 
+  /** A probe has run beside greedy neighbours, and suffered {@code found}. */
+  void probed(List<String> found) {
+    neighbours++;
+    harms.addAll(found);
+  }
+
   void outage(String why) {
     outages.add(why);
   }
@@ -62,7 +71,7 @@ final class Findings {
 
   /** Describes each violation. */
   List<String> violations() {
-    return Stream.of(otherErrors, outages, stalls, backupErrors, anomalies, disagreements)
+    return Stream.of(otherErrors, outages, stalls, harms, backupErrors, anomalies, disagreements)
         .flatMap(List::stream)
         .map(Object::toString)
         .toList();
@@ -91,7 +100,8 @@ final class Findings {
                     ViewWatch.class,
                     lastingFaults,
                     "faults",
-                    stalls)))
+                    stalls),
+                check("neighbours harm no light client", Probe.class, neighbours, "faults", harms)))
         .toList();
   }
 

@@ -33,21 +33,18 @@ final class ClientFaults {
 
   static List<Fault> all() {
     return List.of(
-        new Fault(
+        Fault.greedy(
             "overload",
             "%d clients send transactions as fast as they can, each %,d at a time"
                 .formatted(CLIENTS, UNDER_WAY_MAX),
-            true,
             scene -> flood(scene, CLIENTS, UNDER_WAY_MAX, small())),
-        new Fault(
+        Fault.greedy(
             "huge-requests",
             "a client sends transactions of 3 MiB, %d at a time".formatted(BIG_UNDER_WAY_MAX),
-            true,
             scene -> flood(scene, 1, BIG_UNDER_WAY_MAX, big())),
-        new Fault(
+        Fault.greedy(
             "slow-subscribers",
             "%d subscribers read one record and then stop reading".formatted(SUBSCRIBERS),
-            true,
             ClientFaults::subscribeAndStall),
         new Fault(
             "kill-schedulers",

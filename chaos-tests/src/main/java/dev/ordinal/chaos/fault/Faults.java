@@ -31,7 +31,11 @@ public final class Faults {
   /** The faults for replicas that are connected through this process, which can delay bytes. */
   public static Faults ofProcesses() {
     return with(
-        Stream.of(NetworkFaults.delays(), LastingFaults.ofSize(), CopiedDisks.all())
+        Stream.of(
+                NetworkFaults.delays(),
+                LastingFaults.ofSize(),
+                CopiedDisks.all(),
+                GreedyNeighbours.all())
             .flatMap(List::stream)
             .toList());
   }

@@ -16,8 +16,21 @@ public record JournalEntry(long order, String id, List<Effect> effects) {
   /** In the place of an ID: the transaction has none, like those of the placer. */
   public static final String UNSIGNED = "?";
 
+  /** The ID of all transactions of greedy neighbours and probes. A history omits their keys. */
+  public static final String NEIGHBOUR = "neighbour";
+
   public JournalEntry {
     effects = List.copyOf(effects);
+  }
+
+  /** This entry with only its effects in {@code ranges}. */
+  public JournalEntry within(List<Range> ranges) {
+    return new JournalEntry(
+        order,
+        id,
+        effects.stream()
+            .filter(effect -> ranges.stream().anyMatch(range -> range.contains(effect.key())))
+            .toList());
   }
 
   /** What {@code key} holds since; null: it does not exist any more. */

@@ -83,11 +83,17 @@ public final class JournalJudge {
       checkEnd(withoutPlacer(entry));
     } else if (commit != null) {
       check(entry, commit);
-    } else if (!StoreRows.make(entry) && !PlacerJudge.isInChargeOf(entry, history)) {
+    } else if (!isOfOthers(entry)) {
       add(Kind.INVENTED, "%s: nobody sent it".formatted(entry));
     }
     replay.apply(entry);
     tenures.apply(entry, commit);
+  }
+
+  private boolean isOfOthers(JournalEntry entry) {
+    return StoreRows.make(entry)
+        || PlacerJudge.isInChargeOf(entry, history)
+        || (entry.id().equals(JournalEntry.NEIGHBOUR) && entry.effects().isEmpty());
   }
 
   private void check(JournalEntry entry, SeenOperation.Commit commit) {
@@ -243,7 +249,7 @@ public final class JournalJudge {
     List<JournalEntry> expected = new ArrayList<>();
     for (JournalEntry entry : history.journal()) {
       if (entry.order() > subscription.after() && entry.order() <= subscription.through()) {
-        JournalEntry selected = select(entry, subscription.ranges());
+        JournalEntry selected = entry.within(subscription.ranges());
         if (!selected.effects().isEmpty()) {
           expected.add(selected);
         }
@@ -263,15 +269,6 @@ public final class JournalJudge {
         return;
       }
     }
-  }
-
-  private static JournalEntry select(JournalEntry entry, List<Range> ranges) {
-    return new JournalEntry(
-        entry.order(),
-        entry.id(),
-        entry.effects().stream()
-            .filter(effect -> ranges.stream().anyMatch(range -> range.contains(effect.key())))
-            .toList());
   }
 
   private void add(Kind kind, String detail) {

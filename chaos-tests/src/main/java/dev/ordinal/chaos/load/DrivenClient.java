@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -194,7 +195,10 @@ final class DrivenClient implements Callable<@Nullable Void>, AutoCloseable {
       return Optional.empty();
     }
     JsonNode heard = driver.ask(Map.of("verb", "heard", "through", last));
-    List<JournalEntry> entries = List.of(DriverProcess.as(JournalEntry[].class, heard));
+    List<JournalEntry> entries =
+        Stream.of(DriverProcess.as(JournalEntry[].class, heard))
+            .map(entry -> entry.within(List.of(Workload.KEYS)))
+            .toList();
     return Optional.of(new Heard(number, List.of(Workload.KEYS), 0, entries, last));
   }
 

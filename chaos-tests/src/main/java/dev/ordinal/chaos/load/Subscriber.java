@@ -128,7 +128,7 @@ final class Subscriber {
     public void accept(JournalRecord record) {
       synchronized (Subscriber.this) {
         if (present == this) {
-          entries.add(ClientTerms.entry(record));
+          entries.add(ClientTerms.entry(record).within(List.of(Workload.KEYS)));
           know(record.order().value());
         }
       }

@@ -61,6 +61,13 @@ class JournalJudgeTest {
   }
 
   @Test
+  void aNeighbourMayCommitButNotChangeTheKeysOfTheHistory() {
+    assertThat(kinds(List.of(), entry(1, JournalEntry.NEIGHBOUR))).isEmpty();
+    assertThat(kinds(List.of(), entry(1, JournalEntry.NEIGHBOUR, effect("k", "1"))))
+        .containsExactly(Kind.INVENTED);
+  }
+
+  @Test
   void nothingTakesEffectTwice() {
     JournalEntry again = entry(2, "a", effect("k", "1"));
     assertThat(kinds(List.of(PUT_ONE), ONE, again)).containsExactly(Kind.TWICE);
