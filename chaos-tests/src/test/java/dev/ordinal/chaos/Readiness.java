@@ -44,7 +44,8 @@ final class Readiness implements AutoCloseable {
     return http.sendAsync(
             HttpRequest.newBuilder(ready).timeout(Duration.ofSeconds(30)).build(),
             HttpResponse.BodyHandlers.ofString())
-        .thenApply(answer -> Optional.of(answer.body().strip()).filter(_ -> answer.statusCode() != 200))
+        .thenApply(
+            answer -> Optional.of(answer.body().strip()).filter(_ -> answer.statusCode() != 200))
         .exceptionally(failure -> Optional.of(failure.toString()));
   }
 
