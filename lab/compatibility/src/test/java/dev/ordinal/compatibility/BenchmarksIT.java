@@ -182,7 +182,7 @@ class BenchmarksIT {
     Map<String, String> results =
         Map.of(
             "bulk-load", "4 of 4 transactions",
-            "overload", "[1-9]\\d* % of the peak",
+            "overload", "\\d+ % of the peak of [1-9]",
             "large-values", "(?!0\\.0)[\\d.]+ values a second",
             "large-deletion", "2,048 keys deleted",
             "lease-storm", "[1-9]\\d* of 100 leases .* keys gone",
