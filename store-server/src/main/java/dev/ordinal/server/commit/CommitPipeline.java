@@ -26,6 +26,8 @@ import dev.ordinal.server.backlog.Waiter;
 import dev.ordinal.server.disk.WriteGate;
 import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.RequestFailure;
+import dev.ordinal.server.net.EventLoops;
+import dev.ordinal.server.replica.CommitCounters;
 import dev.ordinal.server.replica.ProposalCallback;
 import dev.ordinal.server.replica.ReplyBatch;
 import dev.ordinal.server.replica.SlotProposal;
@@ -33,6 +35,7 @@ import dev.ordinal.server.replica.StoreReplica;
 import dev.ordinal.server.wire.CommitFrames;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +56,8 @@ public final class CommitPipeline {
   private final Precheck precheck;
   private final LeaseHazards hazards;
   private final Renewals renewals;
+  private final ThreadLocal<@Nullable LoopTurns> loops =
+      ThreadLocal.withInitial(CommitPipeline::turnsOfThread);
 
   /** {@code renewing} is a thread that may read the disk, and that nothing else delays. */
   public CommitPipeline(
@@ -78,11 +83,9 @@ public final class CommitPipeline {
    * @param transaction an encoded {@code Command} message that has only its transaction set
    */
   public void submit(@Nullable AuthorizedCall author, Payload transaction, PendingCommit commit) {
-    CheckedCommand checked = admit(author, transaction, commit);
-    if (checked != null) {
-      propose(
-          author, SlotProposal.of(checked.encoded(), checked.submit()), commit.waiter(), commit);
-    }
+    TransactionBatch alone = batch(author, ReplyBatch.NONE);
+    alone.add(transaction, commit);
+    alone.submit();
   }
 
   /**
@@ -158,6 +161,29 @@ public final class CommitPipeline {
 
   private static SlotProposal proposalOf(Command command) {
     return SlotProposal.of(Payload.wrap(CommandEncoder.encode(command)), command);
+  }
+
+  /** Does {@code job} at once, unless the current thread is a busy event loop. */
+  void takeIn(LoopTurns.Job job) {
+    LoopTurns turns = loops.get();
+    if (turns != null) {
+      turns.add(job);
+      return;
+    }
+    boolean isDone = false;
+    while (!isDone) {
+      isDone = job.step();
+    }
+  }
+
+  private static @Nullable LoopTurns turnsOfThread() {
+    Executor afterSockets = EventLoops.currentAfterSockets();
+    return afterSockets == null ? null : new LoopTurns(afterSockets, System::nanoTime);
+  }
+
+  /** Counts the time from {@code beganNanos} until now as that of receiving. */
+  void received(long beganNanos) {
+    replica.counts().spent(CommitCounters.Stage.RECEIVE, beganNanos);
   }
 
   /**

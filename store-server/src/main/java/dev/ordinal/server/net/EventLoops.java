@@ -100,6 +100,19 @@ public final class EventLoops implements AutoCloseable {
     };
   }
 
+  /**
+   * Runs tasks on the event loop of the current thread, after it has read its sockets: it does that
+   * before timers, but not before plain tasks. Null if the thread is no event loop.
+   */
+  public static @Nullable Executor currentAfterSockets() {
+    EventExecutor loop = ThreadExecutorMap.currentExecutor();
+    return loop == null
+        ? null
+        : task -> {
+          var _ = loop.schedule(task, 0, TimeUnit.NANOSECONDS);
+        };
+  }
+
   /** For timers that belong to these sockets. */
   public ScheduledExecutorService timer() {
     return group;

@@ -2,6 +2,7 @@ package dev.ordinal.server.rpc.commit;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.ordinal.consensus.core.RequestAnswer;
+import dev.ordinal.consensus.entry.Payload;
 import dev.ordinal.journal.codec.OutcomeCodec;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.transaction.Origin;
@@ -46,11 +47,12 @@ public final class UnaryCommit implements ServerCalls.UnaryMethod<byte[], Commit
     long began = System.nanoTime();
     Call call = new Call(reply);
     try {
-      store.submit(call.caller, CommitFrames.ofRequest(request), call);
+      Payload transaction = CommitFrames.ofRequest(request);
+      counts.spent(CommitCounters.Stage.RECEIVE, began);
+      store.submit(call.caller, transaction, call);
     } catch (InvalidProtocolBufferException e) {
       call.fail(Errors.malformed("not an encoded CommitRequest"));
     }
-    counts.spent(CommitCounters.Stage.RECEIVE, began);
   }
 
   private final class Call extends PendingCommit {
