@@ -575,7 +575,7 @@ func (*LeaseListRequest) Descriptor() ([]byte, []int) {
 // All leases.
 type LeaseListReply struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Lease IDs, ascending. The implicit leases of keys with a time to live are omitted.
+	// Lease IDs, ascending.
 	Leases        []uint64 `protobuf:"varint,1,rep,packed,name=leases,proto3" json:"leases,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
