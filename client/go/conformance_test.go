@@ -107,6 +107,21 @@ func TestReadsConform(t *testing.T) {
 	})
 }
 
+func TestRowsConform(t *testing.T) {
+	type sample struct {
+		Name, Key      string
+		Lease          ordinal.LeaseID
+		DeadlineMillis int64
+	}
+	runCases(t, "rows.json", func(t *testing.T, c sample) {
+		replica := start(t, &scripted{rows: string(must(os.ReadFile("../conformance/reads.txtpb")))})
+		row := must(must(replica.connect(t).Snapshot(t.Context())).Get(t.Context(), c.Key))
+		equal(t, row.Lease, c.Lease)
+		equal(t, row.Deadline.IsZero(), c.DeadlineMillis == 0)
+		equal(t, max(0, row.Deadline.UnixMilli()), c.DeadlineMillis)
+	})
+}
+
 type reader interface {
 	Get(context.Context, string) (ordinal.Row, error)
 	Scan(context.Context, ordinal.Range) iter.Seq2[ordinal.Row, error]
@@ -190,6 +205,7 @@ func write(w *ordinal.Writes, steps []step) *ordinal.Writes {
 		map[string]func(){
 			"put":            func() { w.Put(s.Key, value, s.options()...) },
 			"update":         func() { w.Update(s.Key, value) },
+			"extend":         func() { w.Extend(s.Key, time.Duration(s.TTLMillis)*time.Millisecond) },
 			"delete":         func() { w.Delete(s.Key) },
 			"deleteRange":    func() { w.DeleteRange(keys) },
 			"createCounter":  func() { w.CreateCounter(s.Key, ordinal.Counter{Value: s.Number, Low: s.Low, High: s.High}) },

@@ -14,7 +14,7 @@ const (
 	KeyWritten    RefusalKind = "WRITE"           // A key that was read has been written since.
 	KeyDeleted    RefusalKind = "DELETE"          // A key that was read has been deleted since.
 	RangeChanged  RefusalKind = "PHANTOM"         // Something in a range that was read has changed since.
-	GuardFailed   RefusalKind = "GUARD"           // A guard does not hold, or an update names a missing key.
+	GuardFailed   RefusalKind = "GUARD"           // A guard does not hold, or a row to update or extend is missing.
 	BoundExceeded RefusalKind = "BOUND"           // A counter would leave its bounds.
 	LeaseEnded    RefusalKind = "LEASE_ENDED"     // A lease has ended, or never existed.
 	LeaseFull     RefusalKind = "LEASE_FULL"      // A lease has reached its limit on keys or claims.

@@ -2,6 +2,7 @@ package ordinal
 
 import (
 	"slices"
+	"time"
 
 	pb "example.com/ordinal/internal/storepb"
 )
@@ -30,6 +31,9 @@ type Row struct {
 	Allocations []Allocation
 	// Lease is 0 for a permanent row, and for one with a time to live.
 	Lease LeaseID
+	// Deadline is when its time to live ends, and zero if it has none. This is a replica's estimate, which varies by
+	// about a second between reads. An outage of the store postpones the real end.
+	Deadline time.Time
 	// ModifiedAt is the order ID of the last change.
 	ModifiedAt OrderID
 
@@ -57,6 +61,7 @@ type content interface {
 	GetValue() []byte
 	GetCounter() *pb.Counter
 	GetLease() int64
+	GetDeadlineMillis() uint64
 	GetAllocations() []*pb.Allocation
 	GetIsPool() bool
 }
@@ -69,6 +74,9 @@ func decodeContent(from content, modifiedAt uint64) Row {
 		Lease:       LeaseID(max(0, from.GetLease())),
 		ModifiedAt:  OrderID(modifiedAt),
 		exists:      true,
+	}
+	if deadline := from.GetDeadlineMillis(); deadline != 0 {
+		row.Deadline = time.UnixMilli(int64(deadline))
 	}
 	if counter := from.GetCounter(); counter != nil {
 		row.Counter = &Counter{counter.GetValue(), counter.GetLow(), counter.GetHigh()}

@@ -129,6 +129,18 @@ func TestARefusalExplainsAnUnmetDemand(t *testing.T) {
 	equal(t, must(client.Get(ctx, "task/1")).Allocations, []ordinal.Allocation{{Pool: "node/1", Amounts: cpu(3)}})
 }
 
+func TestARowShowsItsDeadlineAndCanBeExtended(t *testing.T) {
+	ctx, client := connect(t)
+	const day = 24 * time.Hour
+	must(client.Put(ctx, "job", []byte("done"), ordinal.WithTTL(day)))
+	equal(t, time.Until(must(client.Get(ctx, "job")).Deadline).Round(day), day)
+
+	must(commit(t, client, func(tx *ordinal.Txn) { tx.Extend("job", 30*day) }))
+	row := must(client.Get(ctx, "job"))
+	equal(t, time.Until(row.Deadline).Round(day), 30*day)
+	equal(t, string(row.Value), "done")
+}
+
 func TestALeaseIsRenewedUntilItsClientCloses(t *testing.T) {
 	ctx, client := connect(t)
 	holder := must(ordinal.New(ordinal.WithTimeout(patience)))

@@ -36,11 +36,15 @@ func WithLease(lease LeaseID) PutOption {
 func WithTTL(ttl time.Duration) PutOption {
 	return func(put *pb.Put) error {
 		put.Tenure = &pb.Put_TtlMillis{TtlMillis: *millis(ttl)}
-		if ttl <= 0 {
-			return invalid("the time to live is %v; give more than 0", ttl)
-		}
-		return nil
+		return checkTTL(ttl)
 	}
+}
+
+func checkTTL(ttl time.Duration) error {
+	if ttl <= 0 {
+		return invalid("the time to live is %v; give more than 0", ttl)
+	}
+	return nil
 }
 
 // Put sets the value of a key. The row keeps its allocations.
@@ -51,6 +55,13 @@ func (w *Writes) Put(key string, value []byte, options ...PutOption) {
 // Update replaces the value of a row, and keeps its lease, deadline and allocations. A missing row is refused.
 func (w *Writes) Update(key string, value []byte) {
 	w.write(key).Kind = &pb.Operation_UpdateValue{UpdateValue: &pb.UpdateValue{Value: copyOf(value)}}
+}
+
+// Extend lets a row with a time to live stay for at least ttl from now. A later deadline stays, and so do the row's
+// value and allocations. A key that is missing, or has no time to live, is refused.
+func (w *Writes) Extend(key string, ttl time.Duration) {
+	w.write(key).Kind = &pb.Operation_Extend{Extend: &pb.Extend{TtlMillis: millis(ttl)}}
+	w.fail(checkTTL(ttl))
 }
 
 // Delete deletes a key, and frees its allocations. A missing key is no error.

@@ -110,6 +110,15 @@ def test_commits_conform(case: Json) -> None:
     assert [f"{each.session}/{each.sequence}/{each.acknowledged_through}" for each in replica.sent] == case["sent"]
 
 
+@cases("rows.json")
+def test_rows_conform(case: Json) -> None:
+    with connect(Replica([])) as client:
+        row = client.snapshot().get(case["key"])
+    assert row is not None
+    assert row.lease == case.get("lease")
+    assert (row.deadline.timestamp() * 1000 if row.deadline else None) == case.get("deadlineMillis")
+
+
 def describe(key: bytes, pool: Pool) -> str:
     words = [key.decode(), *(f"{name}={pool.used[name]}/{amount}" for name, amount in pool.capacity.items())]
     words += [f"allocations={pool.allocations}", *(f"reserved:{name}:{part}" for name, part in pool.reserved.items())]
@@ -135,6 +144,7 @@ def take(writes: Writes, step: Json) -> None:
     verbs: dict[str, Callable[[], object]] = {
         "put": lambda: writes.put(key, step["value"], **tenure),
         "update": lambda: writes.update(key, step["value"]),
+        "extend": lambda: writes.extend(key, step["ttlMillis"] / 1000),
         "delete": lambda: writes.delete(key),
         "deleteRange": lambda: writes.delete_range(step["prefix"]),
         "createCounter": lambda: writes.create_counter(key, step["number"], low=step["low"], high=step["high"]),

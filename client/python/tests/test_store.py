@@ -4,6 +4,7 @@ import asyncio
 import os
 import subprocess
 import sys
+import time
 from collections.abc import AsyncIterator, Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -166,6 +167,15 @@ def test_a_holder_learns_from_its_renewal_that_the_lease_has_ended(
 def test_a_key_expires(client: Client) -> None:
     with client.subscribe("t/", after=client.put("t/k", "", ttl=0.1).order) as records:
         assert next(records).changes == {b"t/k": None}
+
+
+def test_a_row_shows_its_deadline_and_can_be_extended(client: Client) -> None:
+    client.put("k", "done", ttl=86_400)
+    client.commit(Transaction().extend("k", 30 * 86_400))
+    row = client.get("k")
+    assert row is not None
+    assert row.deadline is not None
+    assert (round((row.deadline.timestamp() - time.time()) / 86_400), row.text) == (30, "done")
 
 
 def test_after_a_fork_a_call_works_or_fails_at_once(client: Client) -> None:

@@ -46,6 +46,28 @@ tests:
           - {labels: '{severity="critical"}', value: 8}
           - {labels: '{severity="warning"}', value: 8}
 
+  - name: limits that run out, beside a short burst and limits with capacity left
+    interval: 1m
+    input_series:
+      - {series: 'ordinal_share_used_ratio{job="ordinal",instance="a",kind="leases"}', values: 0.9+0x20}
+      - {series: 'ordinal_share_used_ratio{job="ordinal",instance="b",kind="leases"}', values: 0.9+0x20}
+      - {series: 'ordinal_share_used_ratio{job="ordinal",instance="a",kind="sessions"}', values: 0.7+0x20}
+      - {series: 'ordinal_share_used_ratio{job="ordinal",instance="a",kind="transactions"}', values: 0+0x17 1+0x2}
+      - {series: 'ordinal_share_refusals_total{job="ordinal",instance="a",kind="calls"}', values: 0+3x20}
+      - {series: 'ordinal_share_refusals_total{job="ordinal",instance="a",kind="transactions"}', values: 0+0x17 9+0x2}
+      - {series: 'ordinal_capacity_used_ratio{job="ordinal",instance="a",kind="holds"}', values: 0.1+0x20}
+      - {series: 'ordinal_capacity_used_ratio{job="ordinal",instance="a",kind="subscriptions"}', values: 0.1+0x20}
+      - {series: 'ordinal_capacity_used_ratio{job="ordinal",instance="b",kind="subscriptions"}', values: 1+0x20}
+      - {series: 'ordinal_expiry_lag_seconds{job="ordinal",instance="a"}', values: 0+30x20}
+    promql_expr_test:
+      - expr: count by (alertname, kind) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="OrdinalShareNearlyFull",kind="leases"}', value: 1}
+          - {labels: '{alertname="OrdinalShareRefuses",kind="calls"}', value: 1}
+          - {labels: '{alertname="OrdinalCapacityNearlyFull",kind="subscriptions"}', value: 1}
+          - {labels: '{alertname="OrdinalExpiryLags"}', value: 1}
+
   - name: a follower that has stopped, beside daily saves and a healthy follower
     interval: 1m
     input_series:

@@ -63,6 +63,34 @@ groups:
         annotations:
           summary: "The store uses {{ $value | humanizePercentage }} of its quota."
           manual: disk.md#make-room
+      - alert: OrdinalShareNearlyFull
+        expr: max by (job, kind) (ordinal_share_used_ratio) > 0.8
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "An identity uses {{ $value | humanizePercentage }} of its share of {{ $labels.kind }}. The replicas' logs name it."
+          manual: troubleshooting.md#a-share-or-a-capacity-is-nearly-full
+      - alert: OrdinalShareRefuses
+        expr: sum by (job, kind) (rate(ordinal_share_refusals_total[5m])) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "An identity keeps exceeding its share of {{ $labels.kind }}, and its requests are refused."
+          manual: troubleshooting.md#a-share-or-a-capacity-is-nearly-full
+      - alert: OrdinalCapacityNearlyFull
+        expr: max by (job, kind) (ordinal_capacity_used_ratio) > 0.8
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Clients use {{ $value | humanizePercentage }} of the store's capacity for {{ $labels.kind }}."
+          manual: troubleshooting.md#a-share-or-a-capacity-is-nearly-full
+      - alert: OrdinalExpiryLags
+        expr: min by (job) (ordinal_expiry_lag_seconds) > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Rows or leases end {{ $value | humanizeDuration }} late."
+          manual: troubleshooting.md#rows-outlive-their-deadlines
       - alert: OrdinalLeaderChangesOften
         expr: max by (job) (increase(ordinal_leader_changes_total[1h])) > 3
         labels: {severity: warning}

@@ -91,6 +91,14 @@ class Writes:
         """Replaces the value of a row, and keeps its lease, deadline and allocations. A missing row is refused."""
         return self._write(key, update_value={"value": encode(value)})
 
+    def extend(self, key: Data, ttl: float) -> Self:
+        """Lets a row with a time to live stay for at least `ttl` seconds from now.
+
+        A later deadline stays, and so do the row's value and allocations. A key that is missing, or has no time to
+        live, is refused.
+        """
+        return self._write(key, extend={"ttl_millis": millis(ttl)})
+
     def create_pool(self, key: Data, capacity: Mapping[str, int], *, labels: Mapping[str, str] | None = None) -> Self:
         """Creates an open resource pool. It is refused if the key exists."""
         checked = _labels(labels or {})

@@ -3,6 +3,7 @@
 import math
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+from datetime import UTC, datetime
 
 from ._pools import Allocation, Pool, read_amounts, read_pool
 from ._wire import Message
@@ -65,6 +66,8 @@ class Row:
 
     The content of a pool is its text. With `keys_only`, any other content is empty, and `has_content` is false.
     `lease` is the ID of its lease. It is None for a permanent row, and for one with a time to live.
+    `deadline` is when its time to live ends. This is a replica's estimate, which varies by about a second between
+    reads. An outage of the store postpones the real end. These two do not count for equality.
     """
 
     key: bytes
@@ -74,6 +77,7 @@ class Row:
     is_pool: bool = False
     has_content: bool = True
     lease: int | None = field(default=None, compare=False)
+    deadline: datetime | None = field(default=None, compare=False)
 
     @property
     def value(self) -> bytes:
@@ -187,7 +191,8 @@ def read_row(row: Message, modified_at: int) -> Row:
         return Row(row.key, Counter(row.counter.value, row.counter.low, row.counter.high), modified_at)
     allocations = tuple(map(_read_allocation, row.allocations))
     lease = row.lease if row.lease > 0 else None
-    return Row(row.key, row.value, modified_at, allocations, row.is_pool, row.HasField("value"), lease)
+    deadline = datetime.fromtimestamp(row.deadline_millis / 1000, UTC) if row.deadline_millis else None
+    return Row(row.key, row.value, modified_at, allocations, row.is_pool, row.HasField("value"), lease, deadline)
 
 
 def _read_allocation(allocation: Message) -> Allocation:

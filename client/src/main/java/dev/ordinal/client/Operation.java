@@ -1,5 +1,7 @@
 package dev.ordinal.client;
 
+import dev.ordinal.client.internal.wire.LeaseTimes;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +40,11 @@ public sealed interface Operation {
   /** An {@link Update}. */
   static Operation update(Key key, Value value) {
     return new Update(key, value, false);
+  }
+
+  /** An {@link Extend}. {@code ttl} is 1 ms to a year, in whole milliseconds. */
+  static Operation extend(Key key, Duration ttl) {
+    return new Extend(key, LeaseTimes.checkedMillis(ttl), false);
   }
 
   /** A {@link Delete}. */
@@ -162,6 +169,18 @@ public sealed interface Operation {
     @Override
     public Update asBlind() {
       return new Update(key, value, true);
+    }
+  }
+
+  /**
+   * Lets a row with a time to live stay for at least this long from now. A later deadline stays,
+   * and so do the row's value and allocations. A key that is missing, or has no time to live, is
+   * refused with {@link RefusalReason.GuardFailed}.
+   */
+  record Extend(Key key, long ttlMillis, boolean blind) implements Operation {
+    @Override
+    public Extend asBlind() {
+      return new Extend(key, ttlMillis, true);
     }
   }
 

@@ -3,8 +3,10 @@ package dev.ordinal.client;
 import dev.ordinal.client.internal.wire.PoolText;
 import dev.ordinal.client.internal.wire.RowCodec;
 import dev.ordinal.client.internal.wire.RowDetails;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -152,6 +154,15 @@ public final class Row {
     return details.expiry() < 0;
   }
 
+  /**
+   * When its time to live ends, if it has one. This is a replica's estimate, which varies by about
+   * a second between reads, and does not count for {@link #equals}. An outage of the store
+   * postpones the real end.
+   */
+  public Optional<Instant> deadline() {
+    return RowCodec.time(details.deadlineMillis());
+  }
+
   RowDetails details() {
     return details;
   }
@@ -162,7 +173,7 @@ public final class Row {
         && key.equals(row.key)
         && modifiedAt.equals(row.modifiedAt)
         && Objects.equals(content, row.content)
-        && details.equals(row.details);
+        && details.endingAt(0).equals(row.details.endingAt(0));
   }
 
   @Override

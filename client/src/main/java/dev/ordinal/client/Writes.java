@@ -1,5 +1,6 @@
 package dev.ordinal.client;
 
+import java.time.Duration;
 import java.util.Map;
 
 /**
@@ -28,6 +29,11 @@ public interface Writes<B extends Writes<B>> {
   /** Replaces only the value of a row; see {@link Operation.Update}. */
   default B update(Key key, Value value) {
     return operation(Operation.update(key, value));
+  }
+
+  /** Extends the time to live of a row; see {@link Operation.Extend}. */
+  default B extend(Key key, Duration ttl) {
+    return operation(Operation.extend(key, ttl));
   }
 
   /** Removes a key; see {@link Operation.Delete}. */

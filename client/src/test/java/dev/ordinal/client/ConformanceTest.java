@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import com.google.protobuf.TextFormat;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
@@ -26,6 +27,10 @@ class ConformanceTest {
 
   static Stream<Named<JsonNode>> reads() {
     return cases("reads.json");
+  }
+
+  static Stream<Named<JsonNode>> rows() {
+    return cases("rows.json");
   }
 
   static Stream<Named<JsonNode>> pools() {
@@ -52,6 +57,18 @@ class ConformanceTest {
     String sent = dev.ordinal.proto.store.v1.Transaction.parseFrom(bytes).toString();
     assertThat(parse(sent.replace("blind: true", "")))
         .isEqualTo(parse(String.join("\n", texts(sample, "sent"))));
+  }
+
+  @ParameterizedTest
+  @MethodSource("rows")
+  void rowsConform(JsonNode sample) {
+    try (ConformanceReplica replica = new ConformanceReplica(List.of());
+        OrdinalClient client = connect(replica)) {
+      Row row = client.snapshot().get(Key.of(sample.path("key").asString())).orElseThrow();
+      assertThat(row.lease().orElse(0)).isEqualTo(sample.path("lease").asLong(0));
+      assertThat(row.deadline().map(Instant::toEpochMilli))
+          .isEqualTo(sample.optional("deadlineMillis").map(JsonNode::asLong));
+    }
   }
 
   @ParameterizedTest

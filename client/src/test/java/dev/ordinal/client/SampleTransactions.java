@@ -99,6 +99,7 @@ final class SampleTransactions {
     return switch (step.verb()) {
       case "put" -> Operation.put(step.key(), step.value(), step.tenure());
       case "update" -> Operation.update(step.key(), step.value());
+      case "extend" -> Operation.extend(step.key(), Duration.ofMillis(step.number("ttlMillis")));
       case "delete" -> Operation.delete(step.key());
       case "deleteRange" -> Operation.deleteRange(step.range());
       case "createCounter" ->

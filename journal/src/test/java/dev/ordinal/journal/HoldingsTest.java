@@ -40,7 +40,7 @@ class HoldingsTest {
 
   @ParameterizedTest
   @MethodSource("identities")
-  void leasesCountHoweverTheyWereMade(String identity) {
+  void aLeaseCountsWithItsKeysAndClaims(String identity) {
     long owner = Ownership.idOf(identity);
     apply(
         new Command.GrantLease(1, TTL),
@@ -48,17 +48,14 @@ class HoldingsTest {
         submit(Ownership.NOBODY, put(Ownership.leaseKey(identity, 1), new Tenure.Leased(1))),
         submit(Ownership.NOBODY, new Operation.CreateCounter(COUNTER, 0, new Bounds(0, 9), true)),
         submit(Ownership.NOBODY, new Operation.Claim(COUNTER, 1, 1)),
-        submit(Ownership.NOBODY, new Operation.Claim(COUNTER, 1, 1)),
-        submit(owner, put(Key.of("timed"), new Tenure.Limited(TTL))),
-        submit(owner, put(Key.of("timed"), new Tenure.Limited(TTL))));
-    Holding all = new Holding(0, 0, 2, 4, journal.heapUse().leaseBytes());
+        submit(Ownership.NOBODY, new Operation.Claim(COUNTER, 1, 1)));
+    Holding all = new Holding(0, 0, 1, 3, journal.heapUse().leaseBytes());
     assertThat(journal.holdingOf(owner)).isEqualTo(all);
 
     journal = Journal.openWithoutThreads(store);
     assertThat(journal.holdingOf(owner)).isEqualTo(all);
 
-    apply(
-        new Command.RevokeLease(1), submit(Ownership.NOBODY, put(Key.of("timed"), Tenure.FOREVER)));
+    apply(new Command.RevokeLease(1));
     assertThat(journal.holdingOf(owner)).isEqualTo(Holding.NONE);
   }
 
@@ -98,11 +95,11 @@ class HoldingsTest {
   }
 
   @Test
-  void aKeyWithATimeToLiveCountsForWhoeverPutItLast() {
+  void theImplicitLeaseOfAnEarlierLevelCountsForNobody() {
     Operation put = put(Key.of("timed"), new Tenure.Limited(TTL));
-    apply(submit(Ownership.idOf("ann"), put), submit(Ownership.idOf("bob"), put));
-    assertThat(journal.holdingOf(Ownership.idOf("ann"))).isEqualTo(Holding.NONE);
-    assertThat(journal.holdingOf(Ownership.idOf("bob")).leases()).isOne();
+    apply(submit(Ownership.idOf("ann"), put));
+    assertThat(journal.leases()).hasSize(1);
+    assertThat(journal.holdings()).isEmpty();
   }
 
   private void apply(Command... commands) {

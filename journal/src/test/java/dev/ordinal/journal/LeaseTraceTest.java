@@ -11,6 +11,7 @@ import dev.ordinal.journal.record.SideEffects;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.settings.StoreSettings;
 import dev.ordinal.journal.state.Changes;
+import dev.ordinal.journal.state.Clock;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.state.StateMachine;
 import dev.ordinal.journal.store.RowStateStore;
@@ -62,10 +63,20 @@ final class LeaseTraceTest {
   void aKeyThatExpiredNextHasTheTimeOfItsStatesOwnCommit() {
     tick(300);
     apply(submit(new Operation.Add(STOCK, -1)));
-    tick(700);
+    tick(700 + Clock.LAG_MILLIS_MAX);
 
     assertThat(store.head().order().order()).isEqualTo(4);
     assertThat(trace(3).remainingMillis()).isEqualTo(Map.of(TASK, 700L));
+  }
+
+  @Test
+  void aKeyWhoseLeaseHasEndedHasTheTimeThatWasLeft() {
+    tick(300);
+    apply(submit(new Operation.Put(TASK, Value.of(""), true, new Tenure.Leased(LEASE))));
+    tick(4_700);
+
+    assertThat(store.header(TASK)).isNull();
+    assertThat(trace(3).remainingMillis()).isEqualTo(Map.of(TASK, 4_700L));
   }
 
   @Test
@@ -80,12 +91,13 @@ final class LeaseTraceTest {
 
   @Test
   void theRecordsOfAnOlderReleaseGiveNoAnswer() {
+    apply(submit(new Operation.Put(TASK, Value.of(""), true, new Tenure.Leased(LEASE))));
     recording = LeaseTraceTest::withoutFormerTies;
     tick(5_000);
 
-    assertThat(trace(2).remainingMillis()).isEmpty();
-    assertThat(trace(2).claimsUnknown()).containsExactly(STOCK);
-    assertThat(trace(3).claimsUnknown()).isEmpty();
+    assertThat(trace(3).remainingMillis()).isEmpty();
+    assertThat(trace(3).claimsUnknown()).containsExactly(STOCK);
+    assertThat(trace(4).claimsUnknown()).isEmpty();
   }
 
   private static JournalRecord withoutFormerTies(JournalRecord it) {
@@ -114,7 +126,7 @@ final class LeaseTraceTest {
     long slot = store.head().slot().slot() + 1;
     Changes made = machine.apply(slot, Digest.START, List.of(command)).changes();
     List<JournalRecord> records = made.records().stream().map(recording).toList();
-    store.write(new Changes(made.head(), records, made.sessions(), made.leases()));
+    store.write(new Changes(made.head(), records, made.sessions(), made.leases(), made.expiries()));
   }
 
   private static Head initial() {

@@ -208,6 +208,10 @@ class CallTest {
             "1 no machine has cpu=8 free for task/large [node/a]",
             "2 cpu=1 of quota/shop is not free for task/shop []");
     Figures figures = leader.placer.figures();
-    assertThat(figures).isEqualTo(new Figures(1, 1, 1, 500, figures.bytes()));
+    assertThat(figures)
+        .isEqualTo(
+            new Figures(
+                1, 1, 1, 500, figures.bytes(), figures.usedRatio(), figures.fullestShareRatio()));
+    assertThat(figures.usedRatio()).isStrictlyBetween(0.0, 1.0);
   }
 }

@@ -28,6 +28,7 @@ import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -175,6 +176,29 @@ class PoolsIT {
 
     await().until(() -> row(A).pool().allocations() == 0);
     assertThat(used(A)).isZero();
+  }
+
+  @Test
+  void aRowShowsItsDeadlineAndKeepsItsAllocationsWhenThatIsExtended() {
+    Tenure day = Tenure.limited(Duration.ofDays(1));
+    Instant began = Instant.now();
+    commit(Transaction.blind().allocate(TASK, ROW, day, Demand.of(cpu(4), A)));
+    try (Mirror mirror = client.mirror(List.of(Key.of("task/")))) {
+      await().until(() -> mirror.view().get(TASK).isPresent());
+      assertThat(List.of(row(TASK), mirror.view().get(TASK).orElseThrow()))
+          .allMatch(row -> daysLeft(began, row) == 1);
+
+      commit(Transaction.blind().extend(TASK, Duration.ofDays(30)));
+      await().until(() -> mirror.view().get(TASK).equals(Optional.of(row(TASK))));
+      assertThat(List.of(row(TASK), mirror.view().get(TASK).orElseThrow()))
+          .allMatch(row -> daysLeft(began, row) == 30 && row.value().equals(ROW));
+    }
+    assertThat(used(A)).isEqualTo(4);
+    assertThat(row(A).deadline()).isEmpty();
+  }
+
+  private static long daysLeft(Instant now, Row row) {
+    return Duration.between(now, row.deadline().orElseThrow()).plusHours(12).toDays();
   }
 
   @Test

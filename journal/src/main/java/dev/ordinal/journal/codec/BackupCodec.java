@@ -35,7 +35,7 @@ public final class BackupCodec {
   /** Returns an encoded {@code RowList}. */
   public static ByteString encodeRows(List<Row> rows) {
     RowList.Builder list = RowList.newBuilder();
-    rows.forEach(row -> list.addRows(RowCodec.toMessage(row, false)));
+    rows.forEach(row -> list.addRows(RowCodec.toMessage(row)));
     return list.build().toByteString();
   }
 

@@ -36,6 +36,7 @@ final class OperationEncoder {
       case Operation.CreatePool create -> create.blind();
       case Operation.ChangePool change -> change.blind();
       case Operation.UpdateValue update -> update.blind();
+      case Operation.Extend extension -> extension.blind();
       case Operation.Reallocate move -> move.blind();
       case Operation.Add _,
           Operation.Claim _,
@@ -62,6 +63,7 @@ final class OperationEncoder {
       case Operation.SetCapacity _ -> 14;
       case Operation.DeleteHolders _ -> 16;
       case Operation.LabelPool _ -> 17;
+      case Operation.Extend _ -> 18;
     };
   }
 
@@ -87,6 +89,7 @@ final class OperationEncoder {
       case Operation.CreatePool(_, var capacity, _) -> out.string(1, capacity.toString());
       case Operation.ChangePool change -> changePool(out, change);
       case Operation.UpdateValue(_, var value, _) -> out.bytes(1, value.bytes());
+      case Operation.Extend(_, long ttlMillis, _) -> out.uint64(1, ttlMillis);
       case Operation.Reallocate move -> reallocate(out, move);
       case Operation.SetCapacity(_, String dimension, long capacity) -> {
         out.uint64(2, capacity);

@@ -20,8 +20,19 @@ import java.util.List;
 public final class RowCodec {
   private RowCodec() {}
 
-  /** {@code keyOnly} omits a value or a counter. The version must not be a tombstone. */
-  public static dev.ordinal.proto.store.v1.Row toMessage(Row row, boolean keyOnly) {
+  /** The whole row, for a backup. The version must not be a tombstone. */
+  public static dev.ordinal.proto.store.v1.Row toMessage(Row row) {
+    return toMessage(row, false, 0);
+  }
+
+  /**
+   * The row for a client.
+   *
+   * @param keyOnly omits a value or a counter
+   * @param deadlineMillis in wall-clock time; 0 for none
+   */
+  public static dev.ordinal.proto.store.v1.Row toMessage(
+      Row row, boolean keyOnly, long deadlineMillis) {
     Version version = row.version();
     var message =
         dev.ordinal.proto.store.v1.Row.newBuilder()
@@ -31,6 +42,9 @@ public final class RowCodec {
             .setWrites(version.age().writes());
     if (version.lease() != Version.NO_LEASE) {
       message.setLease(version.lease());
+    }
+    if (deadlineMillis != 0) {
+      message.setDeadlineMillis(deadlineMillis);
     }
     for (Allocation each : version.state().allocations()) {
       var held = message.addAllocationsBuilder().setPool(wrap(each.pool().bytes()));

@@ -1,12 +1,15 @@
 package dev.ordinal.journal.feed;
 
+import dev.ordinal.journal.read.SnapshotReader;
 import dev.ordinal.journal.record.JournalRecord;
+import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.retention.NotRetained;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.store.PageLimit;
 import dev.ordinal.journal.store.ScanPage;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -102,6 +105,11 @@ public final class Subscription implements AutoCloseable {
   /** Whether the last {@link #next} stopped at a size limit, before the end of the journal. */
   public boolean hasBacklog() {
     return hasBacklog;
+  }
+
+  /** For a row of the initial state; see {@link SnapshotReader#deadlineMillis}. */
+  public long deadlineMillis(Version version, InstantSource now) {
+    return version.lease() < 0 ? new SnapshotReader(feed.store()).deadlineMillis(version, now) : 0;
   }
 
   /** Whether the next record is buffered, so that {@link #next} does not read the store for it. */

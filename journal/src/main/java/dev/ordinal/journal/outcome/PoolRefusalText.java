@@ -44,7 +44,7 @@ final class PoolRefusalText {
           "rows that expire together may have %s allocations; use another lease for %s"
               .formatted(present, key);
       case TOO_MANY_CHANGES ->
-          "a transaction may change %s bytes of pools and moved rows; split it before %s"
+          "a transaction may change %s bytes of pools and kept values; split it before %s"
               .formatted(present, key);
       case TOO_LARGE ->
           dimension.isEmpty()

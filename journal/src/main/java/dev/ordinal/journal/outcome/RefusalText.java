@@ -18,7 +18,9 @@ final class RefusalText {
       case Refusal.Bound(Key key, long shortfall, long present) ->
           counter(key, present) + ", and would pass a bound by " + Long.toUnsignedString(shortfall);
       case Refusal.GuardFailed(Key key) ->
-          "a guard on " + key.describe() + " does not hold, or the row to change is missing";
+          "a guard on "
+              + key.describe()
+              + " does not hold, or the row to change is missing, or has no time to live to extend";
       case Refusal.CounterGuardFailed(Key key, long shortfall, long present) ->
           counter(key, present) + ", which misses its guard by " + Long.toUnsignedString(shortfall);
       case Refusal.NotACounter(Key key) -> key.describe() + " is not a counter";

@@ -90,7 +90,7 @@ public final class LeaseTracer {
       counters.put(key, version.order());
     } else if (version != null && version.lease() != Version.NO_LEASE) {
       leased.put(key, version.lease());
-      headers.computeIfAbsent(version.lease(), store::leaseHeader);
+      headers.computeIfAbsent(version.lease(), reader::endOf);
     }
   }
 

@@ -1,9 +1,11 @@
 package dev.ordinal.journal.read;
 
+import dev.ordinal.journal.record.Expiry;
 import dev.ordinal.journal.record.Row;
 import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.retention.NotRetained;
 import dev.ordinal.journal.state.Head;
+import dev.ordinal.journal.state.LeaseHeader;
 import dev.ordinal.journal.store.HolderPage;
 import dev.ordinal.journal.store.KeyPage;
 import dev.ordinal.journal.store.PageLimit;
@@ -11,6 +13,7 @@ import dev.ordinal.journal.store.ScanPage;
 import dev.ordinal.journal.store.StateStore;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +42,27 @@ public final class SnapshotReader {
   /** The last order ID that can be read at. */
   public long lastOrder() {
     return store.head().order().order();
+  }
+
+  /**
+   * The lease or the deadline that a {@link Version#lease} stands for; null if a lease has ended.
+   */
+  @Nullable LeaseHeader endOf(long lease) {
+    return Expiry.isDeadline(lease) ? LeaseHeader.ofDeadline(lease) : store.leaseHeader(lease);
+  }
+
+  /**
+   * The wall-clock time at which the time to live of {@code version} ends, if it is {@code now} and
+   * replicated time keeps running. 0 if it has none, or had an implicit lease that has ended.
+   */
+  public long deadlineMillis(Version version, InstantSource now) {
+    LeaseHeader end = version.lease() < 0 ? endOf(version.lease()) : null;
+    if (end == null) {
+      return 0;
+    }
+    long clock = store.head().clock().millis();
+    long remaining = end.remainingMillis(clock);
+    return now.millis() + (remaining > 0 ? remaining : end.deadlineMillis() - clock);
   }
 
   /** The first page of {@code range} at {@code order}. Throws as {@link #requireVisible} does. */

@@ -4,8 +4,9 @@ package dev.ordinal.journal.record;
  * One MVCC version of a key.
  *
  * @param order the order ID that wrote it: etcd's {@code mod_revision}
- * @param lease the lease that it was written with, negative for a time to live. It is {@link
- *     #NO_LEASE} in all versions from before feature level 0.3, even if their key has a lease
+ * @param lease the lease that it was written with, negative for a time to live: see {@link Expiry}.
+ *     It is {@link #NO_LEASE} in all versions from before feature level 0.3, even if their key has
+ *     a lease
  */
 public record Version(long order, KeyState state, KeyAge age, long lease) {
   public static final long NO_LEASE = 0;

@@ -18,7 +18,10 @@ public enum FeatureLevel {
   V0_8(5, "0.8"),
   V0_9(6, "0.9"),
 
-  /** Pools have labels. Every member refuses calls that are meant for another store. */
+  /**
+   * Pools have labels. A time to live needs no lease, and can be extended. Every member refuses
+   * calls that are meant for another store.
+   */
   V0_10(7, "0.10");
 
   /** The lowest level at which this program admits a request, and that a peer must support. */

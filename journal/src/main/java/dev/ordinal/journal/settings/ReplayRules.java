@@ -96,6 +96,13 @@ public record ReplayRules(FeatureLevel level) {
     return isBelow(FeatureLevel.V0_9);
   }
 
+  /**
+   * A row with a time to live gets an implicit lease, which counts towards the limits of leases.
+   */
+  public boolean makesImplicitLeases() {
+    return isBelow(FeatureLevel.V0_10);
+  }
+
   private boolean isBelow(FeatureLevel other) {
     return !level.isAtLeast(other);
   }

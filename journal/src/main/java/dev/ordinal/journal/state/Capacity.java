@@ -36,7 +36,7 @@ record Capacity(
    * The limits of leases. All leases that expire in one tick share one order ID, so their keys are
    * limited together. A larger lease expires alone.
    *
-   * @param leasesMax live leases, including the implicit ones for keys with a time to live
+   * @param leasesMax live leases; below feature level 0.10 with the implicit ones
    * @param keysMax keys attached to all leases; each claim on a counter counts as one. Below
    *     feature level 0.3 it is at most that of {@link LeaseBounds#SMALL}
    * @param leaseKeysMax keys of the leases that expire together; below feature level 0.4 also keys

@@ -3,7 +3,7 @@ package dev.ordinal.journal.state;
 /**
  * The sessions and leases of one owner. Bytes have the same fixed weights as in the store's limits.
  *
- * @param leases granted, or made for a time to live
+ * @param leases those that were granted
  * @param leasedKeys attached to these leases, claimed counters included
  */
 public record Holding(

@@ -7,7 +7,7 @@ import java.util.Map;
 
 /**
  * The {@link Holding} of each {@linkplain Ownership owner ID}. It is derived from sessions and
- * leases, and no outcome depends on it. Without an owner, only granted leases are counted.
+ * leases, and no outcome depends on it. Implicit leases count for nobody.
  */
 final class Holdings {
   private final Map<Long, Holding> byOwner = new HashMap<>();

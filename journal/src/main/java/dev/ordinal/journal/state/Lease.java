@@ -1,11 +1,10 @@
 package dev.ordinal.journal.state;
 
-import dev.ordinal.journal.record.KeyState;
-import dev.ordinal.journal.record.RecordSize;
 import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Ownership;
 import dev.ordinal.journal.validation.CurrentState;
+import dev.ordinal.journal.validation.LeaseCleanup;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
@@ -93,15 +92,7 @@ final class Lease {
     if (allocations(present) == 0) {
       return 0;
     }
-    return keys.stream()
-        .flatMap(key -> stateOf(key, present).allocations().stream())
-        .mapToLong(each -> RecordSize.ofPools(each.pool(), stateOf(each.pool(), present)))
-        .sum();
-  }
-
-  private static KeyState stateOf(Key key, CurrentState present) {
-    VersionHeader header = present.header(key);
-    return header == null ? KeyState.DELETED : header.state();
+    return keys.stream().mapToLong(key -> LeaseCleanup.poolBytesOf(key, present)).sum();
   }
 
   void addAllocations(int more) {

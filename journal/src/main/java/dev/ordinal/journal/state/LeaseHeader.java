@@ -1,13 +1,15 @@
 package dev.ordinal.journal.state;
 
+import dev.ordinal.journal.record.Expiry;
 import dev.ordinal.journal.record.SideEffects;
+import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.journal.transaction.Ownership;
 
 /**
  * A stored lease, without its keys.
  *
- * @param id positive if a client chose it; negative for an implicit lease, see {@link
- *     dev.ordinal.journal.transaction.Tenure.Limited}
+ * @param id positive if a client chose it; negative for an implicit lease, which a row with a time
+ *     to live got below feature level 0.10
  * @param ttlMillis how long it lives after its last renewal
  * @param deadlineMillis the replicated time of its expiry; 0 until the next tick sets it
  * @param owner the owner ID of an implicit lease. A granted lease has its owner in a key, see
@@ -16,6 +18,11 @@ import dev.ordinal.journal.transaction.Ownership;
 public record LeaseHeader(long id, long ttlMillis, long deadlineMillis, long owner) {
   public LeaseHeader(long id, long ttlMillis, long deadlineMillis) {
     this(id, ttlMillis, deadlineMillis, Ownership.NOBODY);
+  }
+
+  /** A row's deadline as a lease that nobody renews. {@code id} is {@link Expiry#asLease}. */
+  public static LeaseHeader ofDeadline(long id) {
+    return new LeaseHeader(id, Limits.TTL_MILLIS_MAX, Expiry.deadlineIn(id));
   }
 
   /** Whether the store made it for a key with a time to live. */

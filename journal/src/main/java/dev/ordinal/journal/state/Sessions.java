@@ -64,6 +64,10 @@ final class Sessions {
     bytesMax = max;
   }
 
+  double countRatio() {
+    return (double) byId.size() / capacity.sessionsMax();
+  }
+
   long bytes() {
     return bytes;
   }

@@ -1,6 +1,7 @@
 package dev.ordinal.journal.state;
 
 import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.record.Expiry;
 import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.record.VersionHeader;
@@ -34,6 +35,9 @@ public interface StateView {
 
   /** The first {@code max} keys of {@code rows} with an allocation of {@code pool}, ascending. */
   List<Key> holders(Key pool, KeyRange rows, int max);
+
+  /** The first {@code max} expiries of rows from {@code from} on, ascending. */
+  List<Expiry> expiries(Expiry from, int max);
 
   @Nullable Outcome recordedOutcome(long session, long sequence);
 

@@ -38,6 +38,9 @@ final class MetaBytes {
   /** The oldest format that it writes. The head has no settings but the level. */
   static final int FORMAT_OLDEST = 6;
 
+  /** Since format 13, the highest bit of the clock's mark is {@link Clock#hasNewDeadline}. */
+  private static final long NEW_DEADLINE = Long.MIN_VALUE;
+
   private static final int OWNER_BYTES = Integer.BYTES + 2 * Long.BYTES;
   private static final int HEAD_BYTES_MIN = 17 * Long.BYTES + 3 * Digest.BYTES + Integer.BYTES;
 
@@ -105,7 +108,7 @@ final class MetaBytes {
         .putLong(horizon.limits().ordersMax())
         .putLong(horizon.limits().bytesMax())
         .putLong(head.clock().millis())
-        .putLong(head.clock().mark())
+        .putLong(head.clock().mark() | (head.clock().hasNewDeadline() ? NEW_DEADLINE : 0))
         .putLong(head.clock().graceUntil())
         .putLong(head.leasesMade())
         .putLong(head.sessionsOpened())
@@ -167,7 +170,7 @@ final class MetaBytes {
         new Head.SlotTip(buffer.getLong(), digest(buffer), digest(buffer)),
         new Head.OrderTip(buffer.getLong(), buffer.getLong(), digest(buffer), buffer.getLong()),
         new Horizon(buffer.getLong(), new Horizon.Limits(buffer.getLong(), buffer.getLong())),
-        new Clock(buffer.getLong(), buffer.getLong(), buffer.getLong()),
+        clock(buffer),
         buffer.getLong(),
         buffer.getLong(),
         new Retention(
@@ -176,6 +179,12 @@ final class MetaBytes {
             holds(buffer)),
         settings(buffer),
         times(buffer));
+  }
+
+  private static Clock clock(ByteBuffer buffer) {
+    long millis = buffer.getLong();
+    long mark = buffer.getLong();
+    return new Clock(millis, mark & ~NEW_DEADLINE, buffer.getLong(), (mark & NEW_DEADLINE) != 0);
   }
 
   /** Formats before 7 have no times. */

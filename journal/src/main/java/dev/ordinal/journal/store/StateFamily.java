@@ -24,11 +24,13 @@ public enum StateFamily {
   /** Format version, owner, head and the list of generations. */
   META,
   /** By pool, the keys of the rows that hold it: the {@link HolderIndex}. Since format 11. */
-  HOLDERS;
+  HOLDERS,
+  /** By deadline, the keys of the rows with a time to live: {@link ExpiryRows}. Since format 13. */
+  EXPIRIES;
 
   /** Whether it is created with its first row, because older programs would report it as damage. */
   boolean isCreatedOnDemand() {
-    return this == VALUES || this == HOLDERS;
+    return this == VALUES || this == HOLDERS || this == EXPIRIES;
   }
 
   /** Its name on disk. */

@@ -1,6 +1,7 @@
 package dev.ordinal.journal.store;
 
 import dev.ordinal.journal.record.Effect;
+import dev.ordinal.journal.record.Expiry;
 import dev.ordinal.journal.record.Row;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.state.LeaseImage;
@@ -114,8 +115,19 @@ public final class StateLoader implements AutoCloseable {
           .forEach((key, claim) ->
               put(StateFamily.LEASE, LeaseBytes.keyRow(id, key), LeaseBytes.encode(claim)));
     }
+    if (!head.settings().rules().makesImplicitLeases()) {
+      scan(KeyRange.EVERYTHING, this::indexExpiry);
+    }
     write();
     RowStateStore.format(database, cluster, head);
+  }
+
+  private void indexExpiry(Row row) {
+    long lease = row.version().lease();
+    if (Expiry.isDeadline(lease)) {
+      ExpiryRows.change(new Expiry(Expiry.deadlineIn(lease), row.key()), true, batch);
+      writeIfFull();
+    }
   }
 
   /** Copies the sealed state to {@code other}, by hard links if it is on the same file system. */

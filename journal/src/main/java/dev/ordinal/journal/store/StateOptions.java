@@ -113,7 +113,7 @@ final class StateOptions implements AutoCloseable {
       case JOURNAL ->
           droppedByFile(blobs(common(table().setBlockSize(JOURNAL_BLOCK_BYTES))))
               .setWriteBufferSize(memory.memtableBytes() / 8);
-      case SESSION, LEASE, META, HOLDERS ->
+      case SESSION, LEASE, META, HOLDERS, EXPIRIES ->
           common(table()).setCompressionType(CompressionType.LZ4_COMPRESSION);
     };
   }

@@ -30,7 +30,8 @@ final class TableMerger implements AutoCloseable {
           StateFamily.VALUES,
           StateFamily.SESSION,
           StateFamily.LEASE,
-          StateFamily.HOLDERS);
+          StateFamily.HOLDERS,
+          StateFamily.EXPIRIES);
 
   private final RocksDB database;
   private final Map<StateFamily, ColumnFamilyHandle> handles;
@@ -153,7 +154,7 @@ final class TableMerger implements AutoCloseable {
     return switch (family) {
       case JOURNAL -> generationOfRecords();
       case SUPERSEDED -> TableMerger::leadingOrder;
-      case NEWEST, VALUES, HISTORY, SESSION, LEASE, META, HOLDERS -> _ -> 0;
+      case NEWEST, VALUES, HISTORY, SESSION, LEASE, META, HOLDERS, EXPIRIES -> _ -> 0;
     };
   }
 

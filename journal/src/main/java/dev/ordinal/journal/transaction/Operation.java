@@ -126,6 +126,16 @@ public sealed interface Operation extends Step {
   record UpdateValue(Key key, Value value, boolean blind) implements Operation {}
 
   /**
+   * Lets a row with a time to live stay for at least {@code ttlMillis} from now. It keeps its value
+   * and allocations. Refused on any other key.
+   */
+  record Extend(Key key, long ttlMillis, boolean blind) implements Operation {
+    public Extend {
+      Numbers.requireTtl(ttlMillis);
+    }
+  }
+
+  /**
    * Replaces allocations of an existing row, which keeps its value, lease and deadline.
    *
    * @param replaced the pools whose allocations are replaced; null: all. It has all candidates,

@@ -13,7 +13,7 @@ public sealed interface Tenure {
     }
   }
 
-  /** A time to live, in replicated time from the next tick. The store creates an implicit lease. */
+  /** A time to live, in replicated time. The row gets a deadline, and counts as no lease. */
   record Limited(long ttlMillis) implements Tenure {
     public Limited {
       Numbers.requireTtl(ttlMillis);

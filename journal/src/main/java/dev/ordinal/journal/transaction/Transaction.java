@@ -100,11 +100,17 @@ public record Transaction(
     }
   }
 
-  /** How many of its steps keep a value, and so write bytes that the transaction does not hold. */
+  /** How many of its writes keep a value, and so write bytes that the transaction does not hold. */
   public int keptValues() {
     int kept = 0;
     for (Step step : Step.all(steps)) {
       kept += step instanceof Step.Update update && update.value() == null ? 1 : 0;
+      kept += step instanceof Operation.Extend ? 1 : 0;
+    }
+    for (Group group : groups) {
+      for (int i = 0; i < group.alternatives().size(); i++) {
+        kept += group.alternatives().get(i).extensions();
+      }
     }
     return kept;
   }
@@ -143,7 +149,9 @@ public record Transaction(
   }
 
   private static boolean readsState(Operation operation) {
-    return deletesMany(operation) || operation instanceof Operation.Reallocate;
+    return deletesMany(operation)
+        || operation instanceof Operation.Reallocate
+        || operation instanceof Operation.Extend;
   }
 
   private static boolean amplifies(Step step) {

@@ -13,13 +13,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class Attachments {
   private final LeaseView leases;
+  private final boolean makesImplicitLeases;
   private final Map<Long, Load> loads = new HashMap<>();
   private final LeaseAllocations allocations;
 
   /** The keys that the draft newly attaches, over all leases. */
   private int keys;
 
-  /** Those of them that have a time to live. Each needs a lease of its own. */
+  /** Those of them that have a time to live. Each needs an implicit lease. */
   private int ownLeases;
 
   /** The memory that these keys and leases will take. */
@@ -32,12 +33,14 @@ final class Attachments {
   Attachments(CurrentState present) {
     this.allocations = new LeaseAllocations(present);
     this.leases = present.leases();
+    this.makesImplicitLeases = present.rules().makesImplicitLeases();
   }
 
   /** Null if {@code key} may be attached as {@code tenure} says. */
   @Nullable Refusal check(Key key, Tenure tenure) {
     return switch (tenure) {
       case Tenure.Forever() -> null;
+      case Tenure.Limited _ when !makesImplicitLeases -> null;
       case Tenure.Limited limited ->
           hasCapacityFor(key, LeaseView.LEASE_BYTES) && ownLeases < leases.room().leases()
               ? null
@@ -83,6 +86,7 @@ final class Attachments {
     switch (write.tenure()) {
       case null -> {}
       case Tenure.Forever() -> {}
+      case Tenure.Limited _ when !makesImplicitLeases -> {}
       case Tenure.Limited limited -> {
         keys += sign;
         ownLeases += sign;

@@ -1,5 +1,6 @@
 package dev.ordinal.journal.validation;
 
+import dev.ordinal.journal.record.Expiry;
 import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.settings.ReplayRules;
 import dev.ordinal.journal.transaction.Key;
@@ -17,6 +18,18 @@ public interface CurrentState {
   @Nullable Value value(Key key);
 
   LeaseView leases();
+
+  /** The lease of {@code key}, or its deadline as {@link Expiry#asLease}; 0 if it has neither. */
+  default long leaseOf(Key key) {
+    VersionHeader header = header(key);
+    // A version from before feature level 0.3 does not know its lease.
+    return header != null && Expiry.isDeadline(header.lease())
+        ? header.lease()
+        : leases().leaseOf(key);
+  }
+
+  /** The replicated time. */
+  long clockMillis();
 
   /** The first {@code max} existing keys of {@code range}, ascending. */
   List<Key> existing(KeyRange range, int max);

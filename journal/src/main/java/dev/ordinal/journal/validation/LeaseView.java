@@ -17,6 +17,9 @@ public interface LeaseView {
   /** The lease that {@code key} is attached to; 0: none. */
   long leaseOf(Key key);
 
+  /** The time that {@code lease}, which is alive, has left at {@code clockMillis}. */
+  long remainingMillis(long lease, long clockMillis);
+
   /** Whether {@code key} is attached to {@code lease}, or is a counter on which it has a claim. */
   boolean isAttached(long lease, Key key);
 

@@ -109,6 +109,7 @@ final class ReadCheck {
       case Operation.DeleteRange(KeyRange range, boolean blind) ->
           blind || reads.contain(range) ? null : changed(range, at);
       case Operation.UpdateValue(Key key, _, boolean blind) -> changedKey(key, at, blind, reads);
+      case Operation.Extend(Key key, _, boolean blind) -> changedKey(key, at, blind, reads);
       case Operation.Reallocate(Key key, _, _, boolean blind) -> changedKey(key, at, blind, reads);
       case Operation.Add _,
           Operation.Claim _,

@@ -66,9 +66,7 @@ final class RowWrites {
       Write last, Value value, List<Allocation> allocations, @Nullable Tenure tenure) {
     Key row = last.key();
     if (Allocation.anyReserves(allocations)
-        && (tenure == null
-            ? present.leases().leaseOf(row) == 0
-            : tenure instanceof Tenure.Forever)) {
+        && (tenure == null ? present.leaseOf(row) == 0 : tenure instanceof Tenure.Forever)) {
       return new Refusal.OnPool(row, PoolProblem.ENDLESS_RESERVATION);
     }
     Write write = last.then(new KeyState.Stored(value, allocations), tenure, Claims.NONE);

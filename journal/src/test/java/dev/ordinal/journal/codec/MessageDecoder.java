@@ -206,6 +206,8 @@ final class MessageDecoder {
       case UPDATE_VALUE ->
           new Operation.UpdateValue(
               key(operation), value(operation.getUpdateValue().getValue()), blind);
+      case EXTEND ->
+          new Operation.Extend(key(operation), operation.getExtend().getTtlMillis(), blind);
       case REALLOCATE -> reallocate(key(operation), operation.getReallocate(), blind);
       case SET_CAPACITY -> {
         var set = operation.getSetCapacity();

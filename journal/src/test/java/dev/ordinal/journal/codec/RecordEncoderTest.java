@@ -51,7 +51,9 @@ final class RecordEncoderTest {
         stored.setSideEffects(BackupCodec.encodeStored(side));
       }
       Records sent =
-          Records.newBuilder().addRecords(message(record, keysOnly, showsCaller)).build();
+          Records.newBuilder()
+              .addRecords(withDeadlines(message(record, keysOnly, showsCaller)))
+              .build();
 
       assertThat(
               List.of(
@@ -60,6 +62,16 @@ final class RecordEncoderTest {
           .isEqualTo(List.of(stored.build().toByteString(), sent.toByteString()));
       assertThat(RecordCodec.decode(RecordEncoder.stored(record).toByteArray())).isEqualTo(record);
     }
+  }
+
+  private static Record.Builder withDeadlines(Record.Builder record) {
+    for (var effect : record.getEffectsBuilderList()) {
+      long deadline = -(1L << 52) - effect.getLease();
+      if (effect.getLease() < -(1L << 52) && record.hasTimeMillis()) {
+        effect.setDeadlineMillis(record.getTimeMillis() + deadline - record.getClockMillis());
+      }
+    }
+    return record;
   }
 
   private static Record.Builder message(

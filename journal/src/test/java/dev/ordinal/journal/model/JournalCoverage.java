@@ -7,6 +7,7 @@ import dev.ordinal.journal.outcome.Refusal;
 import dev.ordinal.journal.pool.PoolLabels;
 import dev.ordinal.journal.record.Allocation;
 import dev.ordinal.journal.record.Effect;
+import dev.ordinal.journal.record.Expiry;
 import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.transaction.Key;
@@ -84,6 +85,9 @@ public final class JournalCoverage {
     Map<Key, KeyState> before = model.state(record.order() - 1);
     boolean isExpiry = record.labels().contains(new Label("cause", "lease-ended"));
     for (Effect effect : record.effects()) {
+      if (isExpiry && Expiry.isDeadline(model.lease(effect.key(), effect.priorOrder()))) {
+        seen.add("ended by its deadline");
+      }
       if (effect.state() instanceof KeyState.Pool(var pool)
           && pool.allocations() > 0
           && !pool.labels().equals(PoolLabels.NONE)) {
@@ -132,6 +136,7 @@ public final class JournalCoverage {
                 "allocated in a labelled pool",
                 "renewed in an overcommitted pool",
                 "freed by a time to live",
+                "ended by its deadline",
                 "freed by a lease",
                 "freed by a deletion",
                 "freed by its row",

@@ -8,6 +8,7 @@ final class ModelClock {
   private long millis;
   private long lastMark;
   private long graceUntil;
+  private long elapsedMax = Long.MAX_VALUE;
 
   long millis() {
     return millis;
@@ -22,10 +23,16 @@ final class ModelClock {
     if (tick.since() != lastMark) {
       return new Outcome.TickOutdated(lastMark);
     }
-    millis += tick.elapsedMillis();
+    millis += Math.min(tick.elapsedMillis(), elapsedMax);
+    elapsedMax = Long.MAX_VALUE;
     graceUntil = Math.max(graceUntil, millis + tick.graceMillis());
     lastMark = slot;
     return new Outcome.ClockMarked(slot, millis);
+  }
+
+  /** A row has got a deadline, from the present time. */
+  void capNextTick() {
+    elapsedMax = ModelLeases.ROW_DELAY;
   }
 
   /** Nothing ends at present. */

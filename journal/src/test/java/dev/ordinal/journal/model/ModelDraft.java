@@ -181,6 +181,9 @@ final class ModelDraft {
       case Operation.UpdateValue(Key key, Value value, _) -> {
         return perform(new Step.Update(key, value, null));
       }
+      case Operation.Extend(Key key, long ttl, _) -> {
+        return extend(key, ttl);
+      }
       case Operation.Reallocate move -> {
         return reallocate(move);
       }
@@ -242,6 +245,19 @@ final class ModelDraft {
     written.put(key, put.tenure());
     List<Demand> demands = put.demands();
     return demands == null ? checkEnds(key) : allocate(key, demands, KeyRange.EVERYTHING);
+  }
+
+  private @Nullable Refusal extend(Key key, long ttl) {
+    Long remaining =
+        switch (written.get(key)) {
+          case null -> leases.remaining(key);
+          case Tenure.Limited limited -> Long.valueOf(limited.ttlMillis());
+          case Tenure.Forever _, Tenure.Leased _ -> null;
+        };
+    return remaining != null && now.get(key) instanceof KeyState.Stored(Value value, _)
+        ? putValue(
+            new Operation.Put(key, value, true, new Tenure.Limited(Math.max(ttl, remaining))))
+        : new Refusal.GuardFailed(key);
   }
 
   private @Nullable Refusal reallocate(Operation.Reallocate move) {
@@ -339,6 +355,10 @@ final class ModelDraft {
 
   List<Placement> placements() {
     return placements;
+  }
+
+  int valueBytes(Key key) {
+    return now.get(key) instanceof KeyState.Stored(Value value, _) ? value.length() : 0;
   }
 
   long keptBytes() {

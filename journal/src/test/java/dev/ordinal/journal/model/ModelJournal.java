@@ -220,6 +220,9 @@ public final class ModelJournal {
       deletedKeysMax = Limits.BULK_KEYS_MAX;
       leases.allowBulk();
     }
+    if (level.isAtLeast(FeatureLevel.V0_10)) {
+      leases.useDeadlines();
+    }
     if (level.isAtLeast(FeatureLevel.V0_2)) {
       countsAfter = Math.min(countsAfter, lastOrder());
     }
@@ -246,7 +249,8 @@ public final class ModelJournal {
       leases.settle(millis);
       if (!clock.isGrace()) {
         sessions.expire(millis);
-        long _ = end(leases.expire(millis));
+        long _ = end(leases.expire());
+        long _ = end(leases.expireRows());
       }
     }
     return outcome;
@@ -308,7 +312,7 @@ public final class ModelJournal {
   private static boolean readsMuch(Step step) {
     return switch (step) {
       case Operation.DeleteRange _, Operation.DeleteHolders _, Operation.Reallocate _ -> true;
-      case Operation _ -> false;
+      case Operation operation -> operation instanceof Operation.Extend;
       case Step.Update update -> update.value() == null;
       case Step.Branch(var conditions, var then, var otherwise) ->
           conditions.stream().anyMatch(each -> each.scope() instanceof Condition.EveryKey)
@@ -351,6 +355,9 @@ public final class ModelJournal {
       }
       List<Key> read = ModelPools.holders(states.getLast(), pool, range);
       readInSlot += 512 + read.stream().mapToLong(key -> 128 + key.length()).sum();
+    }
+    if (step instanceof Operation.Extend(Key key, _, _) && !draft.touched().contains(key)) {
+      readInSlot += leases.remaining(key) == null ? 0 : draft.valueBytes(key);
     }
     boolean readsValue =
         step instanceof Operation.Reallocate move && !draft.touched().contains(move.key());
@@ -400,7 +407,7 @@ public final class ModelJournal {
   private void commit(Transaction transaction, ModelDraft draft) {
     changes.add(new Change(transaction.origin().session(), draft.effects()));
     states.add(draft.state());
-    leases.wrote(draft.tenures(), draft.claims());
+    leases.wrote(draft.tenures(), draft.claims(), clock);
     if (level.isAtLeast(FeatureLevel.V0_3)) {
       leasesAt.put(lastOrder(), leases.byKey());
     }
@@ -490,6 +497,7 @@ public final class ModelJournal {
       case Operation.ChangePool change -> changedKey(change.key(), change.blind(), group, snapshot);
       case Operation.UpdateValue(Key key, _, boolean blind) ->
           changedKey(key, blind, group, snapshot);
+      case Operation.Extend(Key key, _, boolean blind) -> changedKey(key, blind, group, snapshot);
       case Operation.Reallocate(Key key, _, _, boolean blind) ->
           changedKey(key, blind, group, snapshot);
       case Operation.Add _,

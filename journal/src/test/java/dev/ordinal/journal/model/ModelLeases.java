@@ -23,6 +23,9 @@ public final class ModelLeases {
   /** The bound in bytes from feature level 0.3 on: small enough to be met before the counts. */
   public static final long BYTES_MAX = 1300;
 
+  /** A row stays this long beyond its deadline. */
+  static final long ROW_DELAY = 1250;
+
   private long bytesMax = Long.MAX_VALUE;
   private final int leasesMax;
   private final int keysMax;
@@ -33,6 +36,9 @@ public final class ModelLeases {
   private Map<Claim, Long> claims = Map.of();
   private long made;
   private boolean allowsBulk;
+  private boolean usesDeadlines;
+  private final Map<Key, Long> deadlines = new TreeMap<>();
+  private long clock;
 
   /** A lease that was renewed since the last tick has no deadline. */
   private static final class ModelLease {
@@ -77,11 +83,31 @@ public final class ModelLeases {
     return claims;
   }
 
-  /** The lease of each attached key. */
+  /** The lease of each attached key, and what stands for the deadline of each row. */
   Map<Key, Long> byKey() {
     Map<Key, Long> byKey = new HashMap<>();
     alive.forEach((id, lease) -> lease.keys.forEach(key -> byKey.put(key, id)));
+    deadlines.forEach((key, deadline) -> byKey.put(key, -(1L << 52) - deadline));
     return byKey;
+  }
+
+  /** What is left of the time to live of {@code key}; null if it has none. */
+  @Nullable Long remaining(Key key) {
+    long id = byKey().getOrDefault(key, 0L);
+    if (id >= 0) {
+      return null;
+    }
+    Long deadline = deadlines.containsKey(key) ? deadlines.get(key) : lease(id).deadline;
+    return deadline == null ? lease(id).ttl : Math.max(0, deadline - clock);
+  }
+
+  /** From feature level 0.10 on, a time to live needs no lease. */
+  void useDeadlines() {
+    usesDeadlines = true;
+  }
+
+  private long counted() {
+    return alive.keySet().stream().filter(id -> id > 0 || !usesDeadlines).count();
   }
 
   boolean isAlive(long lease) {
@@ -90,8 +116,8 @@ public final class ModelLeases {
 
   Outcome grant(Command.GrantLease command) {
     ModelLease lease = alive.get(command.lease());
-    if (lease == null && (alive.size() == leasesMax || weight(List.of()) + 200 > bytesMax)) {
-      return new Outcome.LeasesFull(alive.size());
+    if (lease == null && (counted() == leasesMax || weight(List.of()) + 200 > bytesMax)) {
+      return new Outcome.LeasesFull((int) counted());
     }
     if (lease == null) {
       lease = new ModelLease(command.lease(), command.ttlMillis());
@@ -111,7 +137,8 @@ public final class ModelLeases {
     return Objects.requireNonNull(alive.get(id));
   }
 
-  void settle(long clock) {
+  void settle(long now) {
+    clock = now;
     for (ModelLease lease : alive.values()) {
       if (lease.deadline == null) {
         lease.deadline = clock + lease.ttl;
@@ -120,7 +147,7 @@ public final class ModelLeases {
   }
 
   /** Ends what is due. */
-  Gone expire(long clock) {
+  Gone expire() {
     List<Long> ended = new ArrayList<>();
     long size = 0;
     long bytes = 0;
@@ -143,6 +170,26 @@ public final class ModelLeases {
       ended.add(lease.id);
     }
     return end(ended);
+  }
+
+  /** Ends the rows that are due. */
+  Gone expireRows() {
+    NavigableSet<Key> keys = new TreeSet<>();
+    List<Key> due =
+        deadlines.entrySet().stream()
+            .filter(row -> row.getValue() + ROW_DELAY <= clock)
+            .sorted(Map.Entry.comparingByValue())
+            .limit(leaseKeysMax)
+            .map(Map.Entry::getKey)
+            .toList();
+    for (Key key : due) {
+      if (!keys.isEmpty() && bytes(keys) + key.length() > leaseKeyBytesMax) {
+        break;
+      }
+      keys.add(key);
+      deadlines.remove(key);
+    }
+    return new Gone(keys, new TreeMap<>());
   }
 
   Gone end(List<Long> ids) {
@@ -187,6 +234,7 @@ public final class ModelLeases {
     boolean roomForKeys = attached() + fresh <= keysMax && weight <= bytesMax;
     return switch (tenure) {
       case Tenure.Forever() -> null;
+      case Tenure.Limited _ when usesDeadlines -> null;
       case Tenure.Limited limited ->
           roomForKeys && alive.size() + own <= leasesMax ? null : new Refusal.LeaseFull(0);
       case Tenure.Leased(long id) -> {
@@ -209,7 +257,7 @@ public final class ModelLeases {
   private boolean isNew(Attachment attachment) {
     return switch (attachment.tenure()) {
       case Tenure.Forever() -> false;
-      case Tenure.Limited limited -> true;
+      case Tenure.Limited limited -> !usesDeadlines;
       case Tenure.Leased(long id) -> !attachedTo(id).contains(attachment.key());
     };
   }
@@ -246,15 +294,21 @@ public final class ModelLeases {
   }
 
   /** What a transaction did to keys, ascending, and what is claimed since. */
-  void wrote(Map<Key, Tenure> written, Map<Claim, Long> claimed) {
+  void wrote(Map<Key, Tenure> written, Map<Claim, Long> claimed, ModelClock time) {
     claims = Map.copyOf(claimed);
     Map<Long, Long> own = new TreeMap<>();
     written.forEach((key, tenure) -> {
+      deadlines.remove(key);
+      if (usesDeadlines && tenure instanceof Tenure.Limited(long ttl)) {
+        deadlines.put(key, clock + ttl);
+        time.capNextTick();
+      }
       ModelLease next =
           switch (tenure) {
             case Tenure.Forever() -> null;
             case Tenure.Leased(long id) -> lease(id);
-            case Tenure.Limited(long ttl) -> lease(own.computeIfAbsent(ttl, this::make));
+            case Tenure.Limited(long ttl) ->
+                usesDeadlines ? null : lease(own.computeIfAbsent(ttl, this::make));
           };
       for (ModelLease lease : new ArrayList<>(alive.values())) {
         boolean left = lease != next && lease.keys.remove(key);

@@ -183,7 +183,9 @@ public final class RandomCommands {
   private Command tick() {
     long since = random.nextInt(4) == 0 ? random.nextLong(mark + 2) : mark;
     long grace = random.nextInt(8) == 0 ? random.nextInt(500) : 0;
-    return new Command.Tick(since, random.nextInt(400), grace);
+    // Rows with a deadline outlast short ticks.
+    int scale = made - 5 > level09At ? 5 : 1;
+    return new Command.Tick(since, (long) scale * random.nextInt(400), grace);
   }
 
   private RetentionChange retentionChange(long lastOrder) {

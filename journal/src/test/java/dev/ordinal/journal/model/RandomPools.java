@@ -183,6 +183,13 @@ final class RandomPools {
       return new Operation.LabelPool(
           pool(), Stream.generate(this::labelChange).limit(random.nextInt(4)).toList());
     }
+    if (usesLabels && random.nextInt(3) == 0) {
+      Key row = parts.likelyValue();
+      return random.nextBoolean()
+          ? new Operation.Extend(row, 1 + random.nextInt(900), blind)
+          : new Operation.Put(
+              row, parts.value(), blind, new Tenure.Limited(1 + random.nextInt(900)));
+    }
     if (picksLevel08(2)) {
       return switch (random.nextInt(4)) {
         case 0 -> new Operation.UpdateValue(parts.likelyValue(), parts.value(), blind);

@@ -111,7 +111,7 @@ class HeapBoundsIT {
             leases,
             new RangeCache(),
             new PoolCache(PoolCache.BYTES_MAX),
-            StoreSettings.NEWEST::rules);
+            () -> Head.initial(1, Horizon.Limits.SMALL).under(StoreSettings.NEWEST));
     for (int tick = 0; tick < 250; tick++) {
       leases.begin();
       assertThat(leases.expire(1_001, present).isEmpty()).isFalse();

@@ -377,7 +377,8 @@ final class JournalRun {
     Changes all = applied.changes();
     List<JournalRecord> records = all.records().stream().map(JournalRun::withoutInterlude).toList();
     return new Applied(
-        new Changes(all.head(), records, all.sessions(), all.leases()), applied.outcomes());
+        new Changes(all.head(), records, all.sessions(), all.leases(), all.expiries()),
+        applied.outcomes());
   }
 
   private static JournalRecord withoutInterlude(JournalRecord it) {

@@ -1,6 +1,7 @@
 package dev.ordinal.journal.state;
 
 import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.record.Expiry;
 import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.store.CollectionFigures;
@@ -85,6 +86,11 @@ class OverStore implements StateStore {
   @Override
   public List<Key> holders(Key pool, KeyRange rows, int max) {
     return inner.holders(pool, rows, max);
+  }
+
+  @Override
+  public List<Expiry> expiries(Expiry from, int max) {
+    return inner.expiries(from, max);
   }
 
   @Override

@@ -32,24 +32,24 @@ final class PoolMutantsTest {
 
   @Test
   void anAllocationThatIsNeverFreedIsCaught() {
-    SEARCH.assertBreaks(Check.POOLS, 13, runs(_ -> List.of(), _ -> List.of()));
+    SEARCH.assertBreaks(Check.POOLS, 14, runs(_ -> List.of(), _ -> List.of()));
   }
 
   @Test
   void anAllocationThatIsLostInASnapshotIsCaught() {
-    SEARCH.assertBreaks(Check.POOLS, 13, runs(_ -> List.of(), RIGHT));
+    SEARCH.assertBreaks(Check.POOLS, 14, runs(_ -> List.of(), RIGHT));
   }
 
   @Test
   void aReservationThatIsReadAsAnOrdinaryAllocationIsCaught() {
-    SEARCH.assertBreaks(Check.POOLS, 266, runs(asOrdinary(Allocation.Kind.RESERVATION), RIGHT));
+    SEARCH.assertBreaks(Check.POOLS, 287, runs(asOrdinary(Allocation.Kind.RESERVATION), RIGHT));
   }
 
   @Test
   void aNameThatOutlivesItsHolderIsCaught() {
     UnaryOperator<List<Allocation>> unnamed = asOrdinary(Allocation.Kind.NAME);
 
-    SEARCH.assertBreaks(Check.POOLS, 54, runs(unnamed, unnamed));
+    SEARCH.assertBreaks(Check.POOLS, 106, runs(unnamed, unnamed));
   }
 
   @Test
@@ -63,7 +63,7 @@ final class PoolMutantsTest {
                 ? new Operation.Reallocate(key, demands, KeyRange.EVERYTHING, blind)
                 : each;
 
-    SEARCH.assertBreaks(Check.POOLS, 394, hearing(all -> all.stream().map(whole).toList()));
+    SEARCH.assertBreaks(Check.POOLS, 465, hearing(all -> all.stream().map(whole).toList()));
   }
 
   @Test

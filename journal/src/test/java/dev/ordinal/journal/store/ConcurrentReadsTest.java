@@ -22,6 +22,7 @@ import dev.ordinal.journal.validation.Horizon;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -106,7 +107,8 @@ class ConcurrentReadsTest {
             head.times()),
         List.of(new JournalRecord(slot, origin, List.of(), List.of(effect), Digest.START, 0)),
         List.of(),
-        List.of());
+        List.of(),
+        Map.of());
   }
 
   private static KeyState state(long slot) {

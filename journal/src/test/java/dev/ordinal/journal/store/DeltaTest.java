@@ -10,6 +10,7 @@ import dev.ordinal.journal.state.SessionChange;
 import dev.ordinal.journal.transaction.Key;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class DeltaTest {
@@ -28,6 +29,6 @@ final class DeltaTest {
   }
 
   private void add(SessionChange change) {
-    delta.add(new Changes(RandomSlots.INITIAL, List.of(), List.of(change), List.of()));
+    delta.add(new Changes(RandomSlots.INITIAL, List.of(), List.of(change), List.of(), Map.of()));
   }
 }

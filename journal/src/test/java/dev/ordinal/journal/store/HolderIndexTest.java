@@ -213,7 +213,8 @@ class HolderIndexTest {
         any.head(),
         List.of(JournalRows.with(any.records().getLast(), effects)),
         List.of(),
-        List.of());
+        List.of(),
+        Map.of());
   }
 
   private void writeAll(RowStateStore store) {
@@ -250,7 +251,7 @@ class HolderIndexTest {
   private Changes nextSlot() {
     Changes any = random.next();
     List<JournalRecord> records = any.records().stream().map(this::withMoves).toList();
-    Changes slot = new Changes(any.head(), records, List.of(), List.of());
+    Changes slot = new Changes(any.head(), records, List.of(), List.of(), Map.of());
     model.write(slot);
     slots.add(slot);
     return slot;

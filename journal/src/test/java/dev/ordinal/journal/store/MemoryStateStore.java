@@ -1,6 +1,7 @@
 package dev.ordinal.journal.store;
 
 import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.record.Expiry;
 import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.record.Row;
 import dev.ordinal.journal.record.Version;
@@ -138,6 +139,18 @@ public final class MemoryStateStore implements StateStore {
             .map(row -> new KeyPage.Entry(row.key(), VersionHeader.of(row.version())))
             .toList(),
         page.resumeAt());
+  }
+
+  /** From the rows themselves, and not from the changes of the index. */
+  @Override
+  public List<Expiry> expiries(Expiry from, int max) {
+    return scanKeys(KeyRange.EVERYTHING, Long.MAX_VALUE, Integer.MAX_VALUE).entries().stream()
+        .filter(row -> Expiry.isDeadline(row.header().lease()))
+        .map(row -> new Expiry(Expiry.deadlineIn(row.header().lease()), row.key()))
+        .filter(each -> each.compareTo(from) >= 0)
+        .sorted()
+        .limit(max)
+        .toList();
   }
 
   @Override

@@ -112,7 +112,7 @@ final class RandomSlots {
             retention(order),
             settings,
             head.times());
-    return new Changes(head, records, changed, leaseChanges());
+    return new Changes(head, records, changed, leaseChanges(), Map.of());
   }
 
   private Retention retention(long order) {

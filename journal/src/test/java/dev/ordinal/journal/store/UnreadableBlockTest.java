@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -142,7 +143,7 @@ class UnreadableBlockTest {
             before.retention(),
             before.settings(),
             before.times());
-    return new Changes(after, List.of(record), List.of(), List.of());
+    return new Changes(after, List.of(record), List.of(), List.of(), Map.of());
   }
 
   private static Key key(int i) {

@@ -128,10 +128,20 @@ class MixedVersionsIT {
       awaitLevel(RELEASED, cluster.addresses(), client);
       assertThat(client.commit(machineWith(ZONE)).toString())
           .contains("labelling a pool needs version " + NEWEST, "[3]");
+      Key timed = Key.of("timed");
+      client
+          .commit(
+              Transaction.blind()
+                  .put(timed, Value.of(""), Tenure.limited(Duration.ofHours(1)))
+                  .build())
+          .orThrow();
+      Transaction extension = Transaction.blind().extend(timed, Duration.ofDays(2)).build();
+      assertThat(client.commit(extension).toString()).contains("extending a time to live", "[3]");
 
       cluster.restart(3, Ordinal.launcher());
       awaitLevel(NEWEST, cluster.addresses(), client);
       client.commit(machineWith(ZONE)).orThrow();
+      client.commit(extension).orThrow();
       assertThatAllAgreeUnder(3, cluster, client);
 
       ReplicaProcess late = cluster.join(client.admin().membership().list().cluster());

@@ -32,7 +32,7 @@ final class ReplayedRows implements BackupSink {
           new RecordChain(header.getOrder(), Digest.wrap(header.getJournalDigest().toByteArray()));
     }
     BackupCodec.decodeRows(part.getRows()).stream()
-        .map(row -> RowCodec.toMessage(row, false))
+        .map(RowCodec::toMessage)
         .forEach(row -> rows.put(row.getKey().toStringUtf8(), row.getValue().toStringUtf8()));
   }
 

@@ -8,6 +8,9 @@ import java.util.function.LongSupplier;
  * The placer's memory. Waiting calls leave some of it, so that calls which fit still get through.
  */
 final class Budget {
+  private static final int WAITING_EIGHTHS = 7;
+  private static final int IDENTITY_EIGHTHS = 5;
+
   private final long bytesMax;
   private final LongSupplier otherBytes;
   private final Map<String, Long> waitingByIdentity = new HashMap<>();
@@ -32,6 +35,22 @@ final class Budget {
     return bytesMax / 8;
   }
 
+  /** The part that is used of the memory up to which calls may wait. */
+  double usedRatio() {
+    return (double) bytes() / (eighth() * WAITING_EIGHTHS);
+  }
+
+  /** The part of its share that the identity with the most waiting calls uses. */
+  double fullestShareRatio() {
+    long most =
+        waitingByIdentity.entrySet().stream()
+            .filter(each -> !each.getKey().isEmpty())
+            .mapToLong(Map.Entry::getValue)
+            .max()
+            .orElse(0);
+    return (double) most / (eighth() * IDENTITY_EIGHTHS);
+  }
+
   /** Returns false if there is no memory for it. */
   boolean admit(Call call) {
     boolean fits = bytes() + call.bytes <= bytesMax;
@@ -43,7 +62,7 @@ final class Budget {
   boolean beginWait(Call call) {
     String identity = call.client.name().identity();
     long own = waitingByIdentity.merge(identity, call.bytes, Long::sum);
-    return !isOver(7) && (identity.isEmpty() || own <= eighth() * 5);
+    return !isOver(WAITING_EIGHTHS) && (identity.isEmpty() || own <= eighth() * IDENTITY_EIGHTHS);
   }
 
   void end(Call call) {

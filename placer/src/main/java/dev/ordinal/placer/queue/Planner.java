@@ -376,6 +376,8 @@ public final class Planner {
         waiting[1],
         reservations.calls().size(),
         calls.now() - oldest,
-        calls.budget.bytes());
+        calls.budget.bytes(),
+        calls.budget.usedRatio(),
+        calls.budget.fullestShareRatio());
   }
 }

@@ -12,8 +12,6 @@ import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.journal.validation.LeaseView;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.LongPredicate;
 
@@ -21,7 +19,7 @@ import java.util.function.LongPredicate;
  * The most that a transaction can add to the leases of a store, whichever alternatives or branches
  * are taken.
  *
- * @param leases made for keys with a time to live, one for each distinct time
+ * @param leases that are granted, which no transaction does
  * @param keys attached to leases, claimed counters included
  * @param keyBytes what these keys count towards the store's bound in bytes
  */
@@ -32,14 +30,18 @@ public record LeaseUse(int leases, int keys, long keyBytes) {
    * @param isAttached whether a lease has a key or a claim already, which then adds nothing
    */
   public static LeaseUse of(Transaction transaction, BiPredicate<Long, Key> isAttached) {
-    return of(transaction, true, isAttached);
+    Tally all = new Tally(isAttached);
+    for (Group group : transaction.groups()) {
+      all.addLargest(group.alternatives().stream().map(Alternative::operations).toList());
+    }
+    transaction.steps().forEach(all::addStep);
+    return new LeaseUse(0, all.keys, all.keyBytes);
   }
 
   /** Counts only what is attached to the granted leases that {@code isCounted} accepts. */
   public static LeaseUse ofGranted(
       Transaction transaction, LongPredicate isCounted, BiPredicate<Long, Key> isAttached) {
-    return of(
-        transaction, false, (lease, key) -> !isCounted.test(lease) || isAttached.test(lease, key));
+    return of(transaction, (lease, key) -> !isCounted.test(lease) || isAttached.test(lease, key));
   }
 
   /** The keys that {@code transaction} may attach to each granted lease, ascending. */
@@ -54,27 +56,13 @@ public record LeaseUse(int leases, int keys, long keyBytes) {
     return new LeaseUse(1, keys.size(), keys.stream().mapToLong(LeaseView::bytesOf).sum());
   }
 
-  private static LeaseUse of(
-      Transaction transaction, boolean countsTimed, BiPredicate<Long, Key> isAttached) {
-    Tally all = new Tally(new TreeSet<>(), countsTimed, isAttached);
-    for (Group group : transaction.groups()) {
-      all.addLargest(group.alternatives().stream().map(Alternative::operations).toList());
-    }
-    transaction.steps().forEach(all::addStep);
-    return new LeaseUse(all.times.size(), all.keys, all.keyBytes);
-  }
-
   /** Counts steps that are all taken. */
   private static final class Tally {
-    private final Set<Long> times;
-    private final boolean countsTimed;
     private final BiPredicate<Long, Key> isAttached;
     private int keys;
     private long keyBytes;
 
-    Tally(Set<Long> times, boolean countsTimed, BiPredicate<Long, Key> isAttached) {
-      this.times = times;
-      this.countsTimed = countsTimed;
+    Tally(BiPredicate<Long, Key> isAttached) {
       this.isAttached = isAttached;
     }
 
@@ -83,7 +71,7 @@ public record LeaseUse(int leases, int keys, long keyBytes) {
       int mostKeys = 0;
       long mostBytes = 0;
       for (List<? extends Step> choice : choices) {
-        Tally tally = new Tally(times, countsTimed, isAttached);
+        Tally tally = new Tally(isAttached);
         choice.forEach(tally::addStep);
         mostKeys = Math.max(mostKeys, tally.keys);
         mostBytes = Math.max(mostBytes, tally.keyBytes);
@@ -101,11 +89,7 @@ public record LeaseUse(int leases, int keys, long keyBytes) {
     }
 
     private void add(Operation operation) {
-      if (countsTimed
-          && operation instanceof Operation.Put(Key key, _, _, Tenure.Limited(long ttlMillis), _)) {
-        times.add(ttlMillis);
-        count(key);
-      } else if (operation instanceof Operation.Put(Key key, _, _, Tenure.Leased(long lease), _)) {
+      if (operation instanceof Operation.Put(Key key, _, _, Tenure.Leased(long lease), _)) {
         attach(lease, key);
       } else if (operation instanceof Operation.Claim(Key key, _, long lease)) {
         attach(lease, key);

@@ -5,6 +5,7 @@ import dev.ordinal.server.access.IdentityRights;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 
 /** What a server's configuration and metrics need to know about access. */
@@ -30,5 +31,14 @@ public final class AccessFacts {
       counts.put(kind.name().toLowerCase(Locale.ROOT), () -> access.shares().refusedCount(kind));
     }
     return counts;
+  }
+
+  /** By the name of each per-identity quota, the part of it that the fullest identity uses. */
+  public static Map<String, DoubleSupplier> shareUse(Authorizer access) {
+    Map<String, DoubleSupplier> ratios = new LinkedHashMap<>();
+    for (IdentityQuotas.Kind kind : IdentityQuotas.Kind.values()) {
+      ratios.put(kind.name().toLowerCase(Locale.ROOT), () -> access.fullest(kind).ratio());
+    }
+    return ratios;
   }
 }

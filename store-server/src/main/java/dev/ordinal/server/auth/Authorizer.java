@@ -48,7 +48,7 @@ public final class Authorizer {
     this.owners = new Owners(journal);
     this.shares =
         new IdentityQuotas(
-            journal::holdingOf, LeaseBounds.of(journal.head().horizon().limits()), settings);
+            journal.holdings(), LeaseBounds.of(journal.head().horizon().limits()), settings);
     this.policy = AccessPolicy.of(journal);
     journal.onRules(this::reload);
   }
@@ -179,6 +179,11 @@ public final class Authorizer {
       }
       throw e;
     }
+  }
+
+  /** No share applies while access control is off. */
+  public IdentityQuotas.Fullest fullest(IdentityQuotas.Kind kind) {
+    return isEnforced() ? shares.fullest(kind) : IdentityQuotas.Fullest.NONE;
   }
 
   public IdentityQuotas shares() {

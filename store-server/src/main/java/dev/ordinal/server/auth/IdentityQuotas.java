@@ -9,9 +9,10 @@ import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.RequestFailure;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.LongFunction;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,8 +31,8 @@ public final class IdentityQuotas {
     WATCHES("watches of etcd's API", 10_000),
     SESSIONS("sessions", 10_000),
     SESSION_BYTES("bytes of sessions and their unacknowledged outcomes", 8 << 20),
-    LEASES("leases, including those for a time to live", 10_000),
-    LEASED_KEYS("keys and claims that end with a lease or a time to live", 50_000),
+    LEASES("leases", 10_000),
+    LEASED_KEYS("keys and claims that end with a lease", 50_000),
     LEASE_BYTES("bytes of leases and their keys", 12 << 20);
 
     private final String words;
@@ -129,19 +130,36 @@ public final class IdentityQuotas {
 
   private record Refusal(Kind kind, RequestFailure error) {}
 
-  private final LongFunction<Holding> holdings;
+  /**
+   * The use of the identity that is nearest to its share of some kind.
+   *
+   * @param identity empty if it has no connection to this replica, and no share of its own
+   */
+  public record Fullest(String identity, long used, long most) {
+    static final Fullest NONE = new Fullest("", 0, 1);
+
+    /** 1 if the share is used up. */
+    public double ratio() {
+      return (double) used / Math.max(1, most);
+    }
+  }
+
+  /** What an identity has reserved. */
+  private record Taken(String identity, Amounts amounts) {}
+
+  private final Map<Long, Holding> holdings;
   private final LeaseBounds store;
   private final ShareSettings settings;
   private final Amounts refused = new Amounts();
 
   /** By owner ID; no value is empty. */
-  private final Map<Long, Amounts> underWay = new HashMap<>();
+  private final Map<Long, Taken> underWay = new HashMap<>();
 
   /**
-   * @param holdings what an owner ID has in the state; it must include a command before the
-   *     command's reservation is released
+   * @param holdings a live view of what each owner ID has in the state; it must include a command
+   *     before the command's reservation is released
    */
-  public IdentityQuotas(LongFunction<Holding> holdings, LeaseBounds store, ShareSettings settings) {
+  public IdentityQuotas(Map<Long, Holding> holdings, LeaseBounds store, ShareSettings settings) {
     this.settings = settings;
     this.store = store;
     this.holdings = holdings;
@@ -149,8 +167,8 @@ public final class IdentityQuotas {
 
   /** Reserves all of {@code wanted}, or throws {@link RequestFailure}. */
   public synchronized Reservation reserve(Principal who, Amounts wanted) {
-    Amounts taken = underWay.get(who.ownerId());
-    Refusal refusal = refusal(who, taken == null ? new Amounts() : taken, wanted);
+    Taken taken = underWay.get(who.ownerId());
+    Refusal refusal = refusal(who, taken == null ? new Amounts() : taken.amounts(), wanted);
     if (refusal != null) {
       throw counted(refusal);
     }
@@ -172,6 +190,35 @@ public final class IdentityQuotas {
     return refused.get(kind);
   }
 
+  /** Takes time in proportion to the number of identities, and delays no request meanwhile. */
+  public Fullest fullest(Kind kind) {
+    Map<Long, String> named = settings.identities();
+    Fullest fullest = Fullest.NONE;
+    Set<Long> owners = owners();
+    owners.addAll(holdings.keySet());
+    for (long owner : owners) {
+      Fullest use = useOf(owner, named.getOrDefault(owner, ""), kind);
+      fullest = use.ratio() > fullest.ratio() ? use : fullest;
+    }
+    return fullest;
+  }
+
+  private synchronized Set<Long> owners() {
+    return new HashSet<>(underWay.keySet());
+  }
+
+  private synchronized Fullest useOf(long owner, String otherwiseNamed, Kind kind) {
+    boolean isOwnerless = owner == Principal.OWNERLESS.ownerId();
+    if (isOwnerless && kind == Kind.LEASES) {
+      return Fullest.NONE; // Every new lease has an owner, so this share refuses nothing.
+    }
+    Taken none =
+        new Taken(isOwnerless ? Principal.OWNERLESS.name() : otherwiseNamed, new Amounts());
+    Taken taken = underWay.getOrDefault(owner, none);
+    long used = kind.in(holdings.getOrDefault(owner, Holding.NONE)) + taken.amounts().get(kind);
+    return new Fullest(taken.identity(), used, settings.most(taken.identity(), kind, store));
+  }
+
   private synchronized RequestFailure counted(Refusal refusal) {
     refused.and(refusal.kind(), 1);
     return refusal.error();
@@ -182,7 +229,10 @@ public final class IdentityQuotas {
    * off.
    */
   public synchronized Reservation count(Principal who, Amounts wanted) {
-    underWay.computeIfAbsent(who.ownerId(), _ -> new Amounts()).add(wanted, 1);
+    underWay
+        .computeIfAbsent(who.ownerId(), _ -> new Taken(who.name(), new Amounts()))
+        .amounts()
+        .add(wanted, 1);
     return () -> release(who, wanted);
   }
 
@@ -192,7 +242,7 @@ public final class IdentityQuotas {
   }
 
   private @Nullable Refusal refusal(Principal who, Amounts taken, Amounts wanted) {
-    Holding holding = holdings.apply(who.ownerId());
+    Holding holding = holdings.getOrDefault(who.ownerId(), Holding.NONE);
     Kind busy = null;
     for (Kind kind : wanted.byKind.keySet()) {
       long more = wanted.get(kind);
@@ -218,12 +268,12 @@ public final class IdentityQuotas {
   }
 
   private synchronized void release(Principal who, Amounts returned) {
-    Amounts taken = underWay.get(who.ownerId());
+    Taken taken = underWay.get(who.ownerId());
     if (taken == null) {
       throw new IllegalStateException(who.name() + " gave back more than it had");
     }
-    taken.add(returned, -1);
-    if (taken.isEmpty()) {
+    taken.amounts().add(returned, -1);
+    if (taken.amounts().isEmpty()) {
       underWay.remove(who.ownerId());
     }
   }

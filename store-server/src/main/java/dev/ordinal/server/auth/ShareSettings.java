@@ -1,6 +1,7 @@
 package dev.ordinal.server.auth;
 
 import dev.ordinal.journal.state.LeaseBounds;
+import dev.ordinal.journal.transaction.Ownership;
 import dev.ordinal.server.auth.IdentityQuotas.Kind;
 import java.util.HashMap;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The shares that differ from the defaults of their {@link Kind}. */
@@ -69,6 +71,15 @@ public final class ShareSettings {
     Map<Target, Long> both = new HashMap<>(defaults.amounts);
     both.putAll(amounts);
     return new ShareSettings(both);
+  }
+
+  /** By owner ID, the identities that have a share of their own. */
+  Map<Long, String> identities() {
+    return amounts.keySet().stream()
+        .map(Target::identity)
+        .filter(identity -> !identity.equals(EACH))
+        .distinct()
+        .collect(Collectors.toMap(Ownership::idOf, identity -> identity));
   }
 
   /** How much of {@code kind} the identity may hold in a store with these bounds. */

@@ -3,6 +3,7 @@ package dev.ordinal.server.backup;
 import dev.ordinal.journal.backup.StateHasher;
 import dev.ordinal.journal.codec.BackupCodec;
 import dev.ordinal.journal.codec.RowCodec;
+import dev.ordinal.journal.record.Expiry;
 import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.store.StateLoader;
 import dev.ordinal.journal.transaction.Key;
@@ -16,7 +17,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /** Restores the state at an order ID into a temporary directory, to verify or to read it. */
@@ -56,7 +59,16 @@ public final class ScratchState implements BackupSink {
   public void scan(byte[] prefix, Consumer<Row> each) {
     replay
         .completeRows()
-        .scan(KeyRange.under(Key.wrap(prefix)), row -> each.accept(RowCodec.toMessage(row, false)));
+        .scan(KeyRange.under(Key.wrap(prefix)), row -> each.accept(RowCodec.toMessage(row)));
+  }
+
+  /** The replicated time at which the row {@code key} ends, if it has a deadline of its own. */
+  public OptionalLong deadlineOf(byte[] key) {
+    List<Long> leases = new ArrayList<>();
+    replay
+        .completeRows()
+        .scan(KeyRange.of(Key.wrap(key)), row -> leases.add(row.version().lease()));
+    return leases.stream().filter(Expiry::isDeadline).mapToLong(Expiry::deadlineIn).findAny();
   }
 
   public List<LeaseImage> leases() {

@@ -215,17 +215,22 @@ public final class CommitPipeline {
     return decoded;
   }
 
-  /** An older replica could not read the labels of a pool, and its state would diverge. */
+  /** An older replica could not read these operations, and its state would diverge. */
   private boolean isTooNew(CheckedCommand checked) {
     return !replica.journal().head().settings().level().isAtLeast(FeatureLevel.V0_10)
-        && checked.submit().transaction().hasOperation(each -> each instanceof Operation.LabelPool);
+        && checked
+            .submit()
+            .transaction()
+            .hasOperation(
+                each -> each instanceof Operation.LabelPool || each instanceof Operation.Extend);
   }
 
   /** A follower's level may lag. It must not propose either, as it could lead a moment later. */
   private void refuseAsTooNew(PendingCommit commit) {
     ReplicaView view = replica.consensus();
     if (view.role() == ReplicaView.Role.LEADER) {
-      commit.onRejected(features.refusalOf("labelling a pool", FeatureLevel.V0_10));
+      commit.onRejected(
+          features.refusalOf("extending a time to live or labelling a pool", FeatureLevel.V0_10));
     } else {
       commit.onNoOutcome(new RequestAnswer.NotLeader(view.leader()));
     }

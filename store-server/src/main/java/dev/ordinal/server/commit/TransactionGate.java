@@ -8,9 +8,7 @@ import dev.ordinal.journal.codec.CommandEncoder;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
-import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Ownership;
-import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.server.access.LeaseUse;
 import dev.ordinal.server.access.StoreKeys;
@@ -45,7 +43,7 @@ final class TransactionGate {
 
   /**
    * Checks the rights. It rewrites the transaction if a range deletion must skip the {@link
-   * StoreKeys}, or if a key with a time to live needs an owner.
+   * StoreKeys}.
    */
   CheckedCommand authorize(@Nullable AuthorizedCall author, Payload encoded, Command.Submit sent) {
     Transaction transaction = sent.transaction();
@@ -55,9 +53,8 @@ final class TransactionGate {
       requireNoStoreKeys(author, transaction);
     }
     access.requireRight(author, transaction);
-    long owner = ownerOfLeases(author, transaction);
-    return skipsKeys || owner != Ownership.NOBODY
-        ? encode(new Command.Submit(transaction, sent.judgedAt(), owner))
+    return skipsKeys
+        ? encode(new Command.Submit(transaction, sent.judgedAt(), Ownership.NOBODY))
         : new CheckedCommand(encoded, sent);
   }
 
@@ -69,21 +66,6 @@ final class TransactionGate {
       }
       throw refusal;
     }
-  }
-
-  /**
-   * The owner of the implicit leases that {@code transaction} creates for keys with a time to live.
-   */
-  private long ownerOfLeases(@Nullable AuthorizedCall author, Transaction transaction) {
-    return author != null
-            && access.isEnforced()
-            && transaction.hasOperation(TransactionGate::hasTimeToLive)
-        ? author.who().ownerId()
-        : Ownership.NOBODY;
-  }
-
-  private static boolean hasTimeToLive(Operation operation) {
-    return operation instanceof Operation.Put put && put.tenure() instanceof Tenure.Limited;
   }
 
   /** Decodes it again, as the followers will: it has grown, and may exceed a limit by now. */

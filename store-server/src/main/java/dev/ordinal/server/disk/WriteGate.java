@@ -145,10 +145,8 @@ public final class WriteGate {
 
   /** A value that an update keeps is written again, and its size is not known yet. */
   private static long keptBytesMax(Transaction transaction) {
-    return transaction.isConditional()
-        ? Math.min(
-            (long) transaction.keptValues() * Limits.STANDARD.valueBytesMax(),
-            Evaluation.KEPT_BYTES_MAX)
-        : 0;
+    return Math.min(
+        (long) transaction.keptValues() * Limits.STANDARD.valueBytesMax(),
+        Evaluation.KEPT_BYTES_MAX);
   }
 }

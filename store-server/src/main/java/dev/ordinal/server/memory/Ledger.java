@@ -160,6 +160,18 @@ public final class Ledger {
     return open.size();
   }
 
+  /** How near the connections are to the first of their limits, on files and on memory. */
+  public synchronized double connectionsRatio() {
+    return Math.max(
+        (double) open.size() / connectionsMax,
+        (double) connections.bytes() / connections.bytesMax());
+  }
+
+  /** The memory of connections and calls, as a part of what admits new calls. */
+  public double callsRatio() {
+    return (double) standing.bytes() / standing.bytesMax();
+  }
+
   public long heapBytes() {
     return heap.bytes();
   }

@@ -5,6 +5,7 @@ import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.consensus.core.Observation;
 import dev.ordinal.consensus.log.LogStore;
 import dev.ordinal.server.etcd.EtcdPort;
+import dev.ordinal.server.etcd.watch.plan.WatchSet;
 import dev.ordinal.server.forward.WriteFigures;
 import dev.ordinal.server.outbound.Outbound;
 import dev.ordinal.server.replica.AppliedSlot;
@@ -144,6 +145,11 @@ public final class ServerMetrics implements AutoCloseable {
             .register(registry));
   }
 
+  /** Where limits are published. */
+  public CapacityMeters capacities() {
+    return new CapacityMeters(registry);
+  }
+
   /** Publishes the writes that any replica takes, and forwards unless it leads. */
   public void writes(WriteFigures figures) {
     Gauge.builder("ordinal.routed.pending", figures, WriteFigures::pending)
@@ -177,11 +183,15 @@ public final class ServerMetrics implements AutoCloseable {
   /** Publishes the placer's calls. */
   public void placer(PlacerHost host) {
     PlacerMeters.register(registry, host);
+    capacities().capacity("placer_bytes", () -> host.figures().usedRatio());
+    capacities().share("placer_bytes", () -> host.figures().fullestShareRatio());
   }
 
   /** Publishes the calls of etcd's API. */
   public void etcd(EtcdPort port) {
     EtcdMeters.register(registry, port);
+    capacities()
+        .capacity("watches", () -> (double) port.watches().watches() / WatchSet.WATCHES_MAX);
   }
 
   /** Must be called before the replica closes. Later scrapes no longer read it. */

@@ -56,6 +56,7 @@ public record DiskSpace(Level level, long usedBytes, long quotaBytes, int limiti
         && !transaction.hasOperation(each ->
             each instanceof Operation.Put
                 || each instanceof Operation.UpdateValue
+                || each instanceof Operation.Extend
                 || each instanceof Operation.Reallocate
                 || each instanceof Operation.CreateCounter
                 || each instanceof Operation.CreatePool
@@ -93,6 +94,7 @@ public record DiskSpace(Level level, long usedBytes, long quotaBytes, int limiti
       case Operation.Delete _,
           Operation.DeleteRange _,
           Operation.DeleteHolders _,
+          Operation.Extend _,
           Operation.ChangePool _,
           Operation.SetCapacity _,
           Operation.Add _,

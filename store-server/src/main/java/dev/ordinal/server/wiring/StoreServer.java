@@ -17,6 +17,7 @@ import dev.ordinal.server.api.ReplicaApi;
 import dev.ordinal.server.api.StoreApi;
 import dev.ordinal.server.auth.AccessFacts;
 import dev.ordinal.server.auth.Authorizer;
+import dev.ordinal.server.auth.ShareWarnings;
 import dev.ordinal.server.clock.TickProposer;
 import dev.ordinal.server.commit.CommitPipeline;
 import dev.ordinal.server.config.Addressing;
@@ -198,7 +199,7 @@ public final class StoreServer implements AutoCloseable {
     metrics.serve(replica, facts, outbound);
     metrics.writes(writes.figures());
     metrics.poolWatches(threads.feed().pools());
-    metrics.shareRefusals(AccessFacts.shareRefusals(access));
+    ClientCapacities.publish(metrics, folder.journal(), access, threads, outbound.memory());
     open.push(metrics::stop);
   }
 
@@ -255,6 +256,7 @@ public final class StoreServer implements AutoCloseable {
         new BackupHoldLimit(replica, commits, facts.gate())::poll,
         new AdminBootstrap(access, replica, commits, config.node().dir())::poll,
         access::review,
+        new ShareWarnings(access::fullest)::poll,
         this::watchCertificates);
     PollPace admissions = new PollPace();
     Supplier<Duration> admit =

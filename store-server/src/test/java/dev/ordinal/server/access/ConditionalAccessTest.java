@@ -66,11 +66,12 @@ class ConditionalAccessTest {
   void theShareOfLeasesCountsTheLargerSideOfEachBranch() {
     Step timed = new Step.Update(Key.of("d"), null, new Tenure.Limited(1_000));
     Step branch =
-        new Step.Branch(List.of(), List.of(leased("b", 1)), List.of(leased("c", 1), timed));
+        new Step.Branch(
+            List.of(), List.of(leased("b", 1)), List.of(leased("c", 1), leased("e", 1), timed));
 
     assertThat(
             LeaseUse.of(Transaction.conditional(List.of(leased("a", 1), branch)), (_, _) -> false))
-        .isEqualTo(new LeaseUse(1, 3, 3 * LeaseView.bytesOf(Key.of("a"))));
+        .isEqualTo(new LeaseUse(0, 3, 3 * LeaseView.bytesOf(Key.of("a"))));
   }
 
   @Test

@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.ordinal.journal.state.Holding;
 import dev.ordinal.journal.state.LeaseBounds;
 import dev.ordinal.journal.transaction.Origin;
+import dev.ordinal.journal.transaction.Ownership;
 import dev.ordinal.server.access.LeaseUse;
 import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.RequestFailure;
 import java.util.List;
+import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,8 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class IdentityQuotasTest {
   @Test
   void whatBeganBeforeRightsWereJudged() {
-    IdentityQuotas quotas =
-        new IdentityQuotas(_ -> Holding.NONE, LeaseBounds.SMALL, ShareSettings.NONE);
+    IdentityQuotas quotas = new IdentityQuotas(Map.of(), LeaseBounds.SMALL, ShareSettings.NONE);
     IdentityQuotas.Kind kind = IdentityQuotas.Kind.SUBSCRIPTIONS;
     IdentityQuotas.Reservation early =
         quotas.count(Principal.NOBODY, IdentityQuotas.Amounts.of(kind, kind.most() + 1));
@@ -32,8 +33,7 @@ class IdentityQuotasTest {
 
   @Test
   void bytesThatWaitForTheLog() {
-    IdentityQuotas quotas =
-        new IdentityQuotas(_ -> Holding.NONE, LeaseBounds.SMALL, ShareSettings.NONE);
+    IdentityQuotas quotas = new IdentityQuotas(Map.of(), LeaseBounds.SMALL, ShareSettings.NONE);
     IdentityQuotas.Amounts large =
         IdentityQuotas.Amounts.of(IdentityQuotas.Kind.TRANSACTION_BYTES, 4 << 20);
     IdentityQuotas.Reservation first = quotas.reserve(Principal.NOBODY, large);
@@ -52,10 +52,7 @@ class IdentityQuotasTest {
     Principal hoarder = new Principal("hoarder", Long.MAX_VALUE, null);
     Holding full = new Holding(1, kind.most(), 0, 0, 0);
     IdentityQuotas quotas =
-        new IdentityQuotas(
-            owner -> owner == hoarder.ownerId() ? full : Holding.NONE,
-            LeaseBounds.SMALL,
-            ShareSettings.NONE);
+        new IdentityQuotas(Map.of(hoarder.ownerId(), full), LeaseBounds.SMALL, ShareSettings.NONE);
     Origin unacknowledged = new Origin(1, 5, 3);
     RequestFailure refused =
         catchThrowableOfType(
@@ -78,8 +75,7 @@ class IdentityQuotasTest {
 
   @Test
   void inALargeStoreOneIdentityMayHaveAMillionLeasedKeys() {
-    IdentityQuotas large =
-        new IdentityQuotas(_ -> Holding.NONE, LeaseBounds.LARGE, ShareSettings.NONE);
+    IdentityQuotas large = new IdentityQuotas(Map.of(), LeaseBounds.LARGE, ShareSettings.NONE);
     assertThat(
             large.hasRoom(
                 Principal.NOBODY,
@@ -96,7 +92,7 @@ class IdentityQuotasTest {
     ShareSettings settings =
         ShareSettings.parse(List.of("connections=2", " system:kube:connections = 5000"))
             .over(ShareSettings.LARGE);
-    IdentityQuotas quotas = new IdentityQuotas(_ -> Holding.NONE, LeaseBounds.SMALL, settings);
+    IdentityQuotas quotas = new IdentityQuotas(Map.of(), LeaseBounds.SMALL, settings);
     var many =
         IdentityQuotas.Amounts.of(IdentityQuotas.Kind.CONNECTIONS, 5_000)
             .and(IdentityQuotas.Kind.CALLS, 5_000);
@@ -105,6 +101,29 @@ class IdentityQuotasTest {
     assertExhausted(
         "2 connections (the replica's --share connections=N)",
         () -> quotas.reserve(Principal.NOBODY, many));
+  }
+
+  @Test
+  void theFullestIdentityIsMeasuredAgainstItsOwnShare() {
+    IdentityQuotas.Kind kind = IdentityQuotas.Kind.LEASES;
+    Principal ann = new Principal("ann", Long.MAX_VALUE, null);
+    Map<Long, Holding> holdings =
+        Map.of(
+            ann.ownerId(),
+            new Holding(0, 0, 8, 0, 0),
+            Ownership.idOf("large"),
+            new Holding(0, 0, 85, 0, 0),
+            Ownership.NOBODY,
+            new Holding(0, 0, 500, 0, 0));
+    ShareSettings settings = ShareSettings.parse(List.of("leases=10", "large:leases=100"));
+    IdentityQuotas quotas = new IdentityQuotas(holdings, LeaseBounds.SMALL, settings);
+    assertThat(quotas.fullest(kind)).isEqualTo(new IdentityQuotas.Fullest("large", 85, 100));
+
+    var grant = quotas.reserve(ann, IdentityQuotas.Amounts.of(kind, 1));
+    assertThat(quotas.fullest(kind)).isEqualTo(new IdentityQuotas.Fullest("ann", 9, 10));
+    grant.release();
+    assertThat(quotas.fullest(kind).ratio()).isEqualTo(0.85);
+    assertThat(quotas.fullest(IdentityQuotas.Kind.CALLS).ratio()).isZero();
   }
 
   @ParameterizedTest

@@ -9,7 +9,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.state.LeaseBounds;
 import dev.ordinal.proto.store.v1.Guard;
+import dev.ordinal.proto.store.v1.LeaseGrantRequest;
+import dev.ordinal.proto.store.v1.LeaseGrpc;
 import dev.ordinal.proto.store.v1.Operation;
 import dev.ordinal.proto.store.v1.Policy;
 import dev.ordinal.proto.store.v1.Transaction;
@@ -103,6 +106,21 @@ class MetricsEndpointTest {
     assertThat(figure(leader, "ordinal_pool_used" + labels)).isEqualTo(3);
     assertThat(figure(leader, "ordinal_pool_capacity" + labels)).isEqualTo(8);
     assertThat(figure(leader, "ordinal_pool_sums_complete{prefix=\"node/\"}")).isEqualTo(1);
+  }
+
+  @Test
+  void theLimitsShowHowNearTheyAre() {
+    int leader = cluster.awaitLeader();
+    var grant = LeaseGrantRequest.newBuilder().setLease(1).setTtlMillis(3_600_000);
+    var _ = LeaseGrpc.newBlockingStub(cluster.channel(leader)).grant(grant.build());
+
+    assertThat(figure(leader, "ordinal_capacity_used_ratio{kind=\"leases\"}"))
+        .isEqualTo(1.0 / LeaseBounds.LEASES_MAX);
+    assertThat(figure(leader, "ordinal_capacity_used_ratio{kind=\"connections\"}")).isPositive();
+    assertThat(figure(leader, "ordinal_share_used_ratio{kind=\"connections\"}"))
+        .as("without access control")
+        .isZero();
+    assertThat(figure(leader, "ordinal_expiry_lag_seconds")).isZero();
   }
 
   @Test

@@ -16,6 +16,7 @@ import static dev.ordinal.proto.store.v1.Operation.CREATE_POOL_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.DELETE_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.DELETE_HOLDERS_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.DELETE_RANGE_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Operation.EXTEND_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.KEY_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.LABEL_POOL_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.PUT_FIELD_NUMBER;
@@ -41,6 +42,7 @@ import dev.ordinal.proto.store.v1.CreateCounter;
 import dev.ordinal.proto.store.v1.CreatePool;
 import dev.ordinal.proto.store.v1.DeleteHolders;
 import dev.ordinal.proto.store.v1.DeleteRange;
+import dev.ordinal.proto.store.v1.Extend;
 import dev.ordinal.proto.store.v1.Label;
 import dev.ordinal.proto.store.v1.LabelPool;
 import dev.ordinal.proto.store.v1.PoolRange;
@@ -81,6 +83,7 @@ public final class OperationCodec {
     return switch (operation) {
       case Operation.Put _ -> PUT_FIELD_NUMBER;
       case Operation.Update _ -> UPDATE_VALUE_FIELD_NUMBER;
+      case Operation.Extend _ -> EXTEND_FIELD_NUMBER;
       case Operation.Delete _ -> DELETE_FIELD_NUMBER;
       case Operation.DeleteRange _ -> DELETE_RANGE_FIELD_NUMBER;
       case Operation.CreateCounter _ -> CREATE_COUNTER_FIELD_NUMBER;
@@ -103,6 +106,8 @@ public final class OperationCodec {
       case Operation.Put put -> writeValue(out, put.value(), put.tenure());
       case Operation.Update update ->
           out.bytes(UpdateValue.VALUE_FIELD_NUMBER, Internals.bytes(update.value()));
+      case Operation.Extend extend ->
+          out.unsigned(Extend.TTL_MILLIS_FIELD_NUMBER, extend.ttlMillis());
       case Operation.Delete _ -> {}
       case Operation.DeleteRange delete ->
           writeEnd(out, DeleteRange.END_FIELD_NUMBER, delete.range());
@@ -153,6 +158,7 @@ public final class OperationCodec {
     return switch (operation) {
       case Operation.Put put -> put.blind();
       case Operation.Update update -> update.blind();
+      case Operation.Extend extend -> extend.blind();
       case Operation.Delete delete -> delete.blind();
       case Operation.DeleteRange delete -> delete.blind();
       case Operation.CreateCounter create -> create.blind();

@@ -3,6 +3,7 @@ package dev.ordinal.client.internal.wire;
 import static dev.ordinal.proto.store.v1.Effect.ALLOCATIONS_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Effect.COUNTER_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Effect.CREATED_AT_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Effect.DEADLINE_MILLIS_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Effect.DELETED_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Effect.IS_POOL_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Effect.KEY_FIELD_NUMBER;
@@ -135,6 +136,7 @@ public final class RecordDecoder {
     long createdAt = 0;
     long writes = 0;
     long lease = 0;
+    long deadline = 0;
     List<dev.ordinal.proto.store.v1.Allocation> allocations = List.of();
     for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
       switch (tag) {
@@ -150,13 +152,15 @@ public final class RecordDecoder {
         case LEASE_FIELD_NUMBER << TAG_SHIFT -> lease = in.readSInt64();
         case ALLOCATIONS_FIELD_NUMBER << TAG_SHIFT | DELIMITED ->
             allocations = withAllocation(allocations);
+        case DEADLINE_MILLIS_FIELD_NUMBER << TAG_SHIFT -> deadline = in.readUInt64();
         case IS_POOL_FIELD_NUMBER << TAG_SHIFT -> isPool = in.readBool();
         default -> in.skipField(tag);
       }
     }
     in.popLimit(outer);
     Key changed = Internals.wrap(key);
-    RowDetails details = RowDetails.of(createdAt, writes, lease, isPool, allocations);
+    RowDetails details =
+        RowDetails.of(createdAt, writes, lease, isPool, allocations).endingAt(deadline);
     Row row = isDeleted ? null : Internals.row(changed, content, order, details);
     changes.add(new Change(changed, row, OrderId.of(priorOrder)));
   }

@@ -28,11 +28,12 @@ public final class RowCodec {
         };
     RowDetails details =
         RowDetails.of(
-            message.getCreatedAt(),
-            message.getWrites(),
-            message.getLease(),
-            message.getIsPool(),
-            message.getAllocationsList());
+                message.getCreatedAt(),
+                message.getWrites(),
+                message.getLease(),
+                message.getIsPool(),
+                message.getAllocationsList())
+            .endingAt(message.getDeadlineMillis());
     return Internals.row(
         Internals.key(message.getKey()), content, OrderId.of(message.getModifiedAt()), details);
   }

@@ -12,6 +12,7 @@ import dev.ordinal.proto.store.v1.SubscribeRequest;
 import dev.ordinal.server.rpc.subscribe.SubscribeCalls;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import java.time.InstantSource;
 
 /** Sends the events of one subscription to its client. */
 final class SimulatedFeed {
@@ -19,8 +20,11 @@ final class SimulatedFeed {
   private final SimulatedCall<?, ?> call;
   private final Subscription subscription;
   private final boolean keysOnly;
+  private final InstantSource now;
 
-  SimulatedFeed(Journal journal, SubscribeRequest request, SimulatedCall<?, ?> call) {
+  SimulatedFeed(
+      Journal journal, SubscribeRequest request, SimulatedCall<?, ?> call, InstantSource now) {
+    this.now = now;
     this.call = call;
     this.keysOnly = request.getKeysOnly();
     Selection selection = SubscribeCalls.selection(request);
@@ -57,7 +61,10 @@ final class SimulatedFeed {
     switch (event) {
       case FeedEvent.State(long order, var rows, boolean last) -> {
         var state = reply.getStateBuilder().setOrder(order).setLast(last);
-        rows.forEach(row -> state.addRows(RowCodec.toMessage(row, keysOnly)));
+        for (var row : rows) {
+          long deadline = subscription.deadlineMillis(row.version(), now);
+          state.addRows(RowCodec.toMessage(row, keysOnly, deadline));
+        }
       }
       case FeedEvent.Records(var records) ->
           reply.setUnknownFields(

@@ -15,6 +15,7 @@ import dev.ordinal.journal.retention.RetentionChange;
 import dev.ordinal.journal.retention.RetentionPolicy;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.settings.SettingsChange;
+import dev.ordinal.journal.state.Clock;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.store.RowStateStore;
 import dev.ordinal.journal.transaction.Command;
@@ -178,7 +179,9 @@ final class SimulatedLog {
                     .toList(),
                 List.of()));
       }
-      long elapsed = Math.min(now - tickedMillis, Command.Tick.ELAPSED_MILLIS_MAX);
+      boolean isCapped = journal.head().clock().hasNewDeadline();
+      long elapsedMax = isCapped ? Clock.LAG_MILLIS_MAX : Command.Tick.ELAPSED_MILLIS_MAX;
+      long elapsed = Math.min(now - tickedMillis, elapsedMax);
       tickedMillis += elapsed;
       tick(elapsed, Duration.ZERO);
     } while (tickedMillis < now);

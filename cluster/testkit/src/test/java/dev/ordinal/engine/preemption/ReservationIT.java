@@ -1,10 +1,10 @@
 package dev.ordinal.engine.preemption;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.blox.model.Environment;
 import dev.ordinal.client.Key;
-import dev.ordinal.client.Operation;
 import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
@@ -32,6 +32,7 @@ import dev.ordinal.testkit.junit.OrdinalTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -291,24 +292,28 @@ class ReservationIT {
     assertThat(all.reservations()).isEmpty();
   }
 
-  /** Each time to live of a transaction takes one. */
+  /** Long keys use up the bytes of all leases, down to less than one more lease needs. */
   private void takeAllLeases() {
+    List<Tenure> leases =
+        Stream.generate(() -> Tenure.leased(cluster.client().lease(Duration.ofDays(1))))
+            .limit(8)
+            .toList();
     int taken = 0;
-    for (int step = 2_048; step > 0 && taken < 200_000; ) {
+    for (int keys = 512, padding = 4_000; padding > 0 && taken < 200_000; ) {
       Transaction.Builder puts = Transaction.blind();
-      for (int index = 0; index < step; index++) {
-        puts.operation(
-            Operation.put(
-                    Key.of("l" + (taken + index)),
-                    Value.of(""),
-                    Tenure.limited(Duration.ofHours(1).plusSeconds(index)))
-                .asBlind());
+      for (int index = taken; index < taken + keys; index++) {
+        puts.put(
+            Key.of("l".repeat(padding) + index), Value.of(""), leases.get(index % leases.size()));
       }
       if (cluster.client().commit(puts.build()).isCommitted()) {
-        taken += step;
+        taken += keys;
+      } else if (keys > 1) {
+        keys /= 2;
       } else {
-        step /= 2;
+        padding /= 2;
       }
     }
+    assertThatThrownBy(() -> cluster.client().lease(Duration.ofDays(1)))
+        .hasMessageContaining("leases");
   }
 }

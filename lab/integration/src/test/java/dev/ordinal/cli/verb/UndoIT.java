@@ -10,7 +10,6 @@ import dev.ordinal.cli.undo.GuardedWriter;
 import dev.ordinal.cli.undo.KeyContent;
 import dev.ordinal.cli.undo.KeyDifference;
 import dev.ordinal.cli.undo.PastRows;
-import dev.ordinal.cli.undo.SharedTimes;
 import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
@@ -264,7 +263,7 @@ class UndoIT {
   void anotherClientsTimeToLiveIsKept() {
     Key key = Key.of("tenure");
     put(key, AN_HOUR);
-    GuardedWriter writer = new GuardedWriter(client, Map.of(), new SharedTimes());
+    GuardedWriter writer = new GuardedWriter(client, Map.of());
     writer.add(difference(key, Value.of("same"), Value.of("mine")));
 
     assertThatThrownBy(writer::flush).hasMessageContaining("another client changed tenure");
@@ -290,7 +289,7 @@ class UndoIT {
   void anotherClientsChangeOfBoundsIsKept() {
     Key key = Key.of("bounds");
     commit(Transaction.blind().createCounter(key, new Counter(1, 0, 9)));
-    GuardedWriter writer = new GuardedWriter(client, Map.of(), new SharedTimes());
+    GuardedWriter writer = new GuardedWriter(client, Map.of());
     writer.add(difference(key, new Counter(1, 0, 5), new Counter(0, 0, 5)));
 
     assertThatThrownBy(writer::flush).hasMessageContaining("another client changed bounds");
@@ -301,7 +300,7 @@ class UndoIT {
   void anotherClientsWriteIsKept() {
     commit(Transaction.blind().put(Key.of("g/b"), Value.of("theirs")));
     for (Content seen : Arrays.asList(null, Value.of("old"), new Counter(0, 0, 1))) {
-      GuardedWriter writer = new GuardedWriter(client, Map.of(), new SharedTimes());
+      GuardedWriter writer = new GuardedWriter(client, Map.of());
       writer.add(difference(Key.of("g/a"), null, Value.of("mine")));
       writer.add(difference(Key.of("g/b"), seen, Value.of("mine")));
 

@@ -2,6 +2,7 @@ package dev.ordinal.server.etcd.service;
 
 import com.google.rpc.Code;
 import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.record.Expiry;
 import dev.ordinal.journal.state.LeaseHeader;
 import dev.ordinal.journal.state.LeaseImage;
 import dev.ordinal.journal.transaction.Command;
@@ -121,9 +122,14 @@ public final class EtcdLeases {
 
   private LeaseTimeToLiveResponse describe(LeaseTimeToLiveRequest request, EtcdCall<?> call) {
     long clock = store.head().clock().millis();
-    LeaseHeader lease = store.leaseHeader(call.caller(), request.getID());
     LeaseTimeToLiveResponse.Builder response =
         LeaseTimeToLiveResponse.newBuilder().setHeader(backend.header()).setID(request.getID());
+    if (Expiry.isDeadline(request.getID())) {
+      // What a native key with a time to live shows as its lease.
+      long left = Math.floorDiv(Expiry.deadlineIn(request.getID()) - clock, 1_000);
+      return response.setTTL(Math.max(-1, left)).setGrantedTTL(Math.max(1, left)).build();
+    }
+    LeaseHeader lease = store.leaseHeader(call.caller(), request.getID());
     if (lease == null) {
       return response.setTTL(-1).build();
     }

@@ -212,12 +212,23 @@ public final class AccessService {
             .formatted(fits(all) ? all : remaining.getFirst()));
   }
 
+  /** The part of the limits on delegated administrators that {@code rules} use. */
+  public static double usedRatio(Set<Rule> rules) {
+    return Math.max(
+        (double) rules.size() / DELEGATED_RULES_MAX,
+        (double) bytesOf(rules) / DELEGATED_RULE_BYTES_MAX);
+  }
+
+  private static long bytesOf(Set<Rule> rules) {
+    return rules.stream().mapToLong(rule -> rule.key().length()).sum();
+  }
+
   private void requireRoom(RuleChange change, Principal caller) {
     if (access.mayAll(caller) || change.alreadyPresent().size() == change.add().size()) {
       return;
     }
     Set<Rule> rules = change.after().keySet();
-    long bytes = rules.stream().mapToLong(rule -> rule.key().length()).sum();
+    long bytes = bytesOf(rules);
     if (rules.size() > DELEGATED_RULES_MAX || bytes > DELEGATED_RULE_BYTES_MAX) {
       throw Errors.of(
           ErrorReason.TOO_MANY_RULES,

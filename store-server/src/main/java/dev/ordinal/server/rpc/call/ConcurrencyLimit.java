@@ -43,6 +43,11 @@ public final class ConcurrencyLimit {
     call.setOnCancelHandler(leave);
   }
 
+  /** The admitted calls, as a part of the limit. */
+  public synchronized double usedRatio() {
+    return (double) admitted.size() / countMax;
+  }
+
   private synchronized boolean enter(ClientConnection connection) {
     boolean room = admitted.size() < countMax || admitted.count(connection) < ownMax;
     return room && admitted.add(connection);

@@ -38,6 +38,11 @@ public final class ReadPool implements AutoCloseable {
     admission.admit(call);
   }
 
+  /** The reads in progress, as a part of their limit. */
+  public double usedRatio() {
+    return admission.usedRatio();
+  }
+
   /**
    * Runs {@code read}, which builds and sends one message, when {@code flow} has capacity. It is
    * dropped if the call ends first.

@@ -12,6 +12,7 @@ import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.proto.store.v1.ReadReply;
 import dev.ordinal.server.api.StoreApi;
+import java.time.InstantSource;
 import java.util.List;
 
 /** Reads pages of the state as of one order ID. */
@@ -20,14 +21,16 @@ public final class PageReader {
 
   private final SnapshotReader reader;
   private final long history;
+  private final InstantSource now;
 
   public PageReader(StoreApi store) {
-    this(store.snapshots(), store.status().head().history());
+    this(store.snapshots(), store.status().head().history(), InstantSource.system());
   }
 
-  public PageReader(SnapshotReader reader, long history) {
+  public PageReader(SnapshotReader reader, long history, InstantSource now) {
     this.reader = reader;
     this.history = history;
+    this.now = now;
   }
 
   public ReadReply read(ReadQuery query, long order) {
@@ -58,7 +61,7 @@ public final class PageReader {
   private ReadReply page(ScanPage page, long order, boolean keysOnly) {
     ReadReply.Builder reply = ReadReply.newBuilder().setOrder(order).setHistory(history);
     for (Row row : page.rows()) {
-      reply.addRows(RowCodec.toMessage(row, keysOnly));
+      reply.addRows(RowCodec.toMessage(row, keysOnly, reader.deadlineMillis(row.version(), now)));
     }
     Key resumeAt = page.resumeAt();
     if (resumeAt != null) {

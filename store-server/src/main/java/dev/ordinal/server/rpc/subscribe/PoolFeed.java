@@ -31,7 +31,7 @@ public final class PoolFeed implements AutoCloseable {
    * Of all tables together: about 80,000 pools with three dimensions. An update is smaller than its
    * table, so this also keeps it below the largest message that clients accept.
    */
-  static final long BYTES_MAX = 32L << 20;
+  public static final long BYTES_MAX = 32L << 20;
 
   private final MessagePace pace;
   private final Replies replies;

@@ -13,6 +13,7 @@ import dev.ordinal.proto.store.v1.SubscribeRequest;
 import dev.ordinal.server.outbound.CallFlow;
 import dev.ordinal.server.outbound.TrafficClass;
 import io.grpc.stub.ServerCallStreamObserver;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -138,7 +139,8 @@ final class Subscriber implements AutoCloseable {
   private StateRows rows(FeedEvent.State state) {
     StateRows.Builder rows = StateRows.newBuilder().setOrder(state.order()).setLast(state.last());
     for (Row row : state.rows()) {
-      rows.addRows(RowCodec.toMessage(row, keysOnly));
+      long deadline = subscription.deadlineMillis(row.version(), InstantSource.system());
+      rows.addRows(RowCodec.toMessage(row, keysOnly, deadline));
     }
     return rows.build();
   }

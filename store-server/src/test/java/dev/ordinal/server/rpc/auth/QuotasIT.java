@@ -8,6 +8,9 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.journal.Journal;
+import dev.ordinal.journal.state.Holding;
+import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Ownership;
 import dev.ordinal.proto.admin.v1.AccessGrpc;
 import dev.ordinal.proto.admin.v1.AccessRule;
@@ -256,19 +259,38 @@ class QuotasIT {
   }
 
   @Test
-  void leasesForATimeToLive() {
-    Operation[] keys = new Operation[IdentityQuotas.Kind.LEASES.most() / 4];
-    for (int round = 0; round < 4; round++) {
-      String prefix = "own/timed/" + round + "/";
-      Arrays.setAll(keys, i -> timed(prefix + i, HOUR + i));
-      commitAs("timer", keys);
+  void rowsWithATimeToLiveTakeNoShare() {
+    AtomicInteger next = new AtomicInteger();
+    int rows = IdentityQuotas.Kind.LEASES.most() + 100;
+    try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
+      for (int i = 0; i < THREADS; i++) {
+        threads.execute(() -> {
+          for (int row = next.getAndIncrement(); row < rows; row = next.getAndIncrement()) {
+            commitAs("timer", timed("own/timed/" + row, 24 * HOUR));
+          }
+        });
+      }
     }
-    assertExhausted("10000 leases", () -> commitAs("timer", timed("own/timed/more", HOUR)));
-    assertExhausted("10000 leases", () -> grantLease("timer", 1));
-    commitAs("modest", timed("own/timed/modest", HOUR));
+    Journal journal = cluster.server(1).replica().journal();
+    KeyRange timed = KeyRange.under(Key.of("own/timed/"));
+    assertThat(journal.reader().count(timed, journal.reader().lastOrder())).isEqualTo(rows);
+    assertThat(journal.holdingOf(Ownership.idOf("timer"))).isEqualTo(Holding.NONE);
+    grantLease("timer", 1);
+  }
 
-    commitAs("timer", Requests.put("own/timed/0/0", "stays"));
-    commitAs("timer", timed("own/timed/more", HOUR));
+  @Test
+  void anExtensionNeedsTheRightToWriteItsRow() {
+    Operation.Builder extension = Operation.newBuilder();
+    extension.getExtendBuilder().setTtlMillis(2 * HOUR);
+    commitAs("other", timed("own/extended", HOUR));
+
+    commitAs("modest", extension.setKey(bytes("own/extended")).build());
+    Operation foreign = extension.setKey(bytes("news/extended")).build();
+    assertThat(
+            reason(
+                catchThrowableOfType(
+                    StatusRuntimeException.class, () -> commitAs("modest", foreign))))
+        .isEqualTo("DENIED");
   }
 
   @Test
@@ -282,10 +304,11 @@ class QuotasIT {
     for (; left > 0; left -= 4_000) {
       String prefix = "own/keys/" + left + "/";
       Operation[] keys = new Operation[Math.min(left, 4_000)];
-      Arrays.setAll(keys, i -> timed(prefix + i, HOUR));
+      Arrays.setAll(keys, i -> leased(prefix + i, 2));
       commitAs("keeper", keys);
     }
     assertExhausted("50000 keys", () -> commitAs("keeper", leased("own/other", 2)));
+    commitAs("keeper", timed("own/other-timed", HOUR));
     assertExhausted("50000 keys", () -> commitAs("keeper", claim("own/other", 1, 2)));
 
     commitAs("keeper", leased("own/kept", 2));
@@ -321,17 +344,19 @@ class QuotasIT {
 
   @Test
   void bytesOfLeasedKeys() {
+    grantLease("verbose", 3);
+    grantLease("modest", 4);
     Operation[] keys = new Operation[250];
     assertExhausted(
         "bytes of leases",
         () -> {
           for (int round = 0; round < 13; round++) {
             String prefix = "own/" + "x".repeat(4_000) + round + "/";
-            Arrays.setAll(keys, i -> timed(prefix + i, HOUR));
+            Arrays.setAll(keys, i -> leased(prefix + i, 3));
             commitAs("verbose", keys);
           }
         });
-    commitAs("modest", timed("own/short", HOUR));
+    commitAs("modest", leased("own/short", 4));
   }
 
   private static void assertExhausted(String what, ThrowingCallable call) {

@@ -12,6 +12,7 @@ import dev.ordinal.client.admin.LeaseTrace;
 import dev.ordinal.terminal.MomentArgument;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -58,7 +59,8 @@ public final class ArchiveReader implements BackupReader {
 
     @Override
     public Function<Key, LeaseTrace> traces(Collection<Key> keys) {
-      return key -> all.get().getOrDefault(key, LeaseTrace.NONE);
+      return key ->
+          Objects.requireNonNullElseGet(all.get().get(key), () -> snapshot.traceWithoutLease(key));
     }
 
     @Override

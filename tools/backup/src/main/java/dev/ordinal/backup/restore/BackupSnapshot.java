@@ -106,6 +106,14 @@ public final class BackupSnapshot implements AutoCloseable {
     return traces;
   }
 
+  /** The trace of a key that {@link #traces} lacks. Times to live are too many to hold at once. */
+  public LeaseTrace traceWithoutLease(Key key) {
+    long clock = scratch.state().clockMillis();
+    OptionalLong deadline = scratch.state().deadlineOf(key.toBytes());
+    return new LeaseTrace(
+        deadline.stream().map(end -> Math.max(1, end - clock)).findAny(), OptionalLong.of(0));
+  }
+
   @Override
   public void close() {
     scratch.close();

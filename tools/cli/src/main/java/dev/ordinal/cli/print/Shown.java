@@ -14,6 +14,7 @@ import dev.ordinal.terminal.MomentArgument;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -92,22 +93,30 @@ public final class Shown {
       @Nullable PoolState pool,
       @Nullable List<Allocated> allocations,
       @Nullable Boolean deleted,
-      long modifiedAt) {
+      long modifiedAt,
+      @Nullable String deadline) {
     public static Entry of(Row row) {
-      return of(row.key(), Stored.of(row), row.modifiedAt().value());
+      Entry plain = of(row.key(), Stored.of(row), row.modifiedAt().value());
+      return row.deadline().map(plain::until).orElse(plain);
+    }
+
+    private Entry until(Instant end) {
+      return new Entry(
+          key, value, counter, pool, allocations, deleted, modifiedAt, MomentArgument.text(end));
     }
 
     public static Entry of(Key key, @Nullable Stored stored, long modifiedAt) {
       Bytes name = Bytes.of(key.toBytes());
       if (stored == null) {
-        return new Entry(name, null, null, null, null, true, modifiedAt);
+        return new Entry(name, null, null, null, null, true, modifiedAt, null);
       }
       if (stored.pool() != null) {
-        return new Entry(name, null, null, PoolState.of(stored.pool()), null, null, modifiedAt);
+        return new Entry(
+            name, null, null, PoolState.of(stored.pool()), null, null, modifiedAt, null);
       }
       List<Allocated> held = stored.allocations().stream().map(Allocated::of).toList();
       return switch (stored.content()) {
-        case Counter counter -> new Entry(name, null, counter, null, null, null, modifiedAt);
+        case Counter counter -> new Entry(name, null, counter, null, null, null, modifiedAt, null);
         case Value value ->
             new Entry(
                 name,
@@ -116,7 +125,8 @@ public final class Shown {
                 null,
                 held.isEmpty() ? null : held,
                 null,
-                modifiedAt);
+                modifiedAt,
+                null);
       };
     }
   }
@@ -148,12 +158,19 @@ public final class Shown {
   }
 
   private static Entry of(Change change, long order) {
-    return Entry.of(change.key(), Stored.after(change), order);
+    Row row = change.row();
+    return row == null ? Entry.of(change.key(), null, order) : Entry.of(row);
   }
 
   /** A key for display before an equals sign. An equals sign within the key is escaped. */
   public static String text(Key key) {
     return key.toString().replace(" = ", " \\x3d ");
+  }
+
+  /** A row's content for display, with its deadline. */
+  public static String text(Row row) {
+    return text(Stored.of(row))
+        + row.deadline().map(end -> "  (until " + MomentArgument.text(end) + ")").orElse("");
   }
 
   /** A key's content for display. */

@@ -194,6 +194,7 @@ public record TransactionFile(
    * @param delete true, or not there; so are {@code closePool} and {@code openPool}
    * @param allocate the demands of a put
    * @param ttl the time to live of a put, such as {@code 30s}
+   * @param extend the time to live that a row keeps at least
    * @param labels those of the pool that {@code createPool} makes
    * @param replacing the prefix of the pools whose allocations {@code reallocate} replaces
    * @param deleteHolders the prefix of the rows to delete, if they hold the pool {@code key}
@@ -216,6 +217,7 @@ public record TransactionFile(
       @Nullable Boolean closePool,
       @Nullable Boolean openPool,
       @Nullable String update,
+      @Nullable String extend,
       @Nullable List<DemandJson> reallocate,
       @Nullable String replacing,
       @Nullable CapacityJson setCapacity,
@@ -249,6 +251,7 @@ public record TransactionFile(
           ifTrue(closePool),
           ifTrue(openPool),
           update,
+          extend,
           reallocate,
           setCapacity,
           deleteHolders);
@@ -272,6 +275,9 @@ public record TransactionFile(
       if (update != null) {
         return Operation.update(on, Value.of(update));
       }
+      if (extend != null) {
+        return Operation.extend(on, time("extend", extend));
+      }
       if (reallocate != null) {
         return replacing == null
             ? Operation.reallocate(on, demands(reallocate))
@@ -294,15 +300,16 @@ public record TransactionFile(
     }
 
     private Tenure tenure() {
-      if (ttl == null) {
-        return Tenure.forever();
-      }
-      Optional<Duration> time = Durations.parse(ttl);
+      return ttl == null ? Tenure.forever() : Tenure.limited(time("ttl", ttl));
+    }
+
+    private Duration time(String field, String text) {
+      Optional<Duration> time = Durations.parse(text);
       require(
           time.isPresent(),
-          "\"ttl\" on %s must be a time with a unit, such as \"30s\", but is \"%s\""
-              .formatted(Printable.of(key), Printable.of(ttl)));
-      return Tenure.limited(time.orElseThrow());
+          "\"%s\" on %s must be a time with a unit, such as \"30s\", but is \"%s\""
+              .formatted(field, Printable.of(key), Printable.of(text)));
+      return time.orElseThrow();
     }
 
     private static Demand[] demands(List<DemandJson> demands) {

@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +42,6 @@ public final class GuardedWriter {
 
   private final OrdinalClient client;
   private final Map<String, String> labels;
-  private final SharedTimes times;
 
   /** What each key must hold before the queued operations. Null: it must not exist. */
   private final Map<Key, @Nullable KeyContent> expected = new LinkedHashMap<>();
@@ -88,8 +86,7 @@ public final class GuardedWriter {
   }
 
   /** Each transaction gets {@code labels}. */
-  public GuardedWriter(OrdinalClient client, Map<String, String> labels, SharedTimes times) {
-    this.times = times;
+  public GuardedWriter(OrdinalClient client, Map<String, String> labels) {
     this.client = client;
     this.labels = labels;
   }
@@ -112,7 +109,7 @@ public final class GuardedWriter {
 
   /** Queues a write after those that its key already has. */
   void addPart(KeyWrite write) {
-    List<Operation> parts = write.operations(LongUnaryOperator.identity());
+    List<Operation> parts = write.operations();
     long size = write.bytes(parts);
     keepTogether(new Size(parts.size(), size + newPoolBytes(write)));
     Key key = write.difference().key();
@@ -136,7 +133,7 @@ public final class GuardedWriter {
 
   /** The most that {@code write} can take. */
   Size sizeOf(KeyWrite write) {
-    List<Operation> parts = write.operations(LongUnaryOperator.identity());
+    List<Operation> parts = write.operations();
     long poolBytes = write.pools().stream().mapToLong(pool -> write.planOf(pool).bytesMax()).sum();
     return new Size(parts.size(), write.bytes(parts) + poolBytes);
   }
@@ -196,14 +193,7 @@ public final class GuardedWriter {
   }
 
   private List<Operation> operations() {
-    LongUnaryOperator rounding =
-        times.among(
-            writes.stream()
-                .map(KeyWrite::difference)
-                .filter(KeyDifference::givesTimeToLive)
-                .map(each -> Objects.requireNonNull(each.after()).ttlMillis())
-                .toList());
-    return writes.stream().flatMap(write -> write.operations(rounding).stream()).toList();
+    return writes.stream().flatMap(write -> write.operations().stream()).toList();
   }
 
   private static Optional<Key> changedKey(Outcome outcome) {

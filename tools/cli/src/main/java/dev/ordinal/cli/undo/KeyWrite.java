@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,8 +62,7 @@ record KeyWrite(KeyDifference difference, Map<Key, PoolPlan> plans) {
             each -> KeyContent.isReservation(each) && planOf(each.pool()).reserving().isShared());
   }
 
-  /** {@code rounding} is applied to the time to live of a key that expires without a lease. */
-  List<Operation> operations(LongUnaryOperator rounding) {
+  List<Operation> operations() {
     List<Operation> all = new ArrayList<>();
     List<Operation> afterwards = new ArrayList<>();
     for (Key pool : adjustedPools().keySet()) {
@@ -87,7 +85,7 @@ record KeyWrite(KeyDifference difference, Map<Key, PoolPlan> plans) {
       case Counter counter -> all.addAll(setCounter(counter));
       case Value value -> {
         Pool pool = KeyContent.pool(difference.after());
-        all.addAll(pool == null ? List.of(put(value, tenure(rounding))) : setPool(pool));
+        all.addAll(pool == null ? List.of(put(value, tenure())) : setPool(pool));
       }
     }
     all.addAll(afterwards);
@@ -166,14 +164,14 @@ record KeyWrite(KeyDifference difference, Map<Key, PoolPlan> plans) {
     return rest;
   }
 
-  private Tenure tenure(LongUnaryOperator rounding) {
+  private Tenure tenure() {
     KeyContent after = difference.after();
     if (after == null || after.isPermanent()) {
       return Tenure.forever();
     }
     return after.hasLease()
         ? new Tenure.Leased(after.lease())
-        : new Tenure.Limited(rounding.applyAsLong(after.ttlMillis()));
+        : new Tenure.Limited(after.ttlMillis());
   }
 
   private Operation put(Value value, Tenure tenure) {

@@ -12,6 +12,9 @@ public final class LiveRows {
   /** A repeated command finds that its keys have aged by this much, and leaves them. */
   private static final long AGED_MILLIS_MAX = 60_000;
 
+  /** Or by this part of a short time to live. */
+  private static final long AGED_PART = 8;
+
   private LiveRows() {}
 
   /** {@code counter} as it is when its claims, which sum to {@code claimed}, have all ended. */
@@ -58,7 +61,6 @@ public final class LiveRows {
       return true;
     }
     long excess = present.remainingMillis().orElse(after.ttlMillis()) - after.ttlMillis();
-    long rounding = after.ttlMillis() / SharedTimes.COARSEST;
-    return excess <= rounding && -excess <= Math.min(rounding, AGED_MILLIS_MAX);
+    return Math.abs(excess) <= Math.min(after.ttlMillis() / AGED_PART, AGED_MILLIS_MAX);
   }
 }

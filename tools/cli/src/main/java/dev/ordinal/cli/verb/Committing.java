@@ -189,7 +189,7 @@ final class Committing {
           "the range " + range + " holds more keys than one transaction may write";
       case RefusalReason.LeaseEnded() -> "the lease that it needs has ended";
       case RefusalReason.LeaseFull() ->
-          "the lease, or all leases and keys with a time to live together, can take no more"
+          "the lease, or all leases together, can take no more"
               + " keys or claims; delete some, or wait until they expire";
       case PoolRefusal _, RefusalReason.Unrecognized _ -> why.explanation();
     };

@@ -3,7 +3,6 @@ package dev.ordinal.cli.verb;
 import dev.ordinal.cli.ExitCode;
 import dev.ordinal.cli.print.Printer;
 import dev.ordinal.cli.print.Shown;
-import dev.ordinal.cli.print.Stored;
 import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
@@ -84,6 +83,6 @@ public final class GetVerb extends StoreVerb {
   }
 
   static void add(Row row, Table table) {
-    table.row(row.key(), Shown.text(Stored.of(row)), row.modifiedAt().value());
+    table.row(row.key(), Shown.text(row), row.modifiedAt().value());
   }
 }

@@ -10,7 +10,6 @@ import dev.ordinal.cli.undo.PoolLimits;
 import dev.ordinal.cli.undo.RowImport;
 import dev.ordinal.cli.undo.RowLines;
 import dev.ordinal.cli.undo.RowProgress;
-import dev.ordinal.cli.undo.SharedTimes;
 import dev.ordinal.cli.undo.SparedRows;
 import dev.ordinal.cli.undo.TimesToLive;
 import dev.ordinal.client.Key;
@@ -64,7 +63,6 @@ public final class ImportVerb extends StoreVerb {
   private final NamedKeys expiring = new NamedKeys();
   private final NamedKeys freed = new NamedKeys();
   private final NamedKeys withoutTime = new NamedKeys();
-  private final SharedTimes shared = new SharedTimes();
   private boolean usesPools;
   private long keys;
 
@@ -74,7 +72,7 @@ public final class ImportVerb extends StoreVerb {
         PoolChanges pools = new PoolChanges(client, poolsOfFile::contains)) {
       checkLines(input);
       TimeToLiveOption.requireNone(withoutTime, store);
-      GuardedWriter writer = new GuardedWriter(client, Map.of("cause", "import"), shared);
+      GuardedWriter writer = new GuardedWriter(client, Map.of("cause", "import"));
       Applying.Differences differences =
           each -> {
             if (usesPools && !dryRun) {
@@ -129,11 +127,8 @@ public final class ImportVerb extends StoreVerb {
   }
 
   private void checkTime(RowLines.Line line, TimesToLive times) {
-    if (line.expires()) {
-      shared.expectRow();
-      if (times.millis(line.ttlMillis()) == 0) {
-        withoutTime.add(line.key());
-      }
+    if (line.expires() && times.millis(line.ttlMillis()) == 0) {
+      withoutTime.add(line.key());
     }
   }
 

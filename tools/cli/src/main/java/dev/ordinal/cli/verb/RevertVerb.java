@@ -14,7 +14,6 @@ import dev.ordinal.cli.undo.PoolChanges;
 import dev.ordinal.cli.undo.RevertedKeys;
 import dev.ordinal.cli.undo.RowComparison;
 import dev.ordinal.cli.undo.RowProgress;
-import dev.ordinal.cli.undo.SharedTimes;
 import dev.ordinal.cli.undo.SparedRows;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
@@ -164,9 +163,8 @@ public final class RevertVerb extends StoreVerb {
     if (!withExpiring) {
       findExpiring(expiring, client, target, present.order());
     }
-    SharedTimes shared = new SharedTimes();
     GuardedWriter writer =
-        new GuardedWriter(client, Map.of("cause", "revert", "to", to.toString()), shared);
+        new GuardedWriter(client, Map.of("cause", "revert", "to", to.toString()));
     Lifetimes lifetimes =
         new Lifetimes(client, target.history().equals(present.history()), timeToLive.times());
     PastRows now = PastRows.retained(client, new StoreMoment(present.order(), Optional.empty()));
@@ -180,7 +178,7 @@ public final class RevertVerb extends StoreVerb {
           };
       Applying.Differences differences =
           each -> {
-            NamedKeys timed = withExpiring ? checkTimes(find, shared) : new NamedKeys();
+            NamedKeys timed = withExpiring ? checkTimes(find) : new NamedKeys();
             SparedRows spared = new SparedRows(prefix);
             find.apply(spared.skipping(each)).report(store::say);
             if (!hasKeys && !all) {
@@ -200,15 +198,13 @@ public final class RevertVerb extends StoreVerb {
   }
 
   /** Compares once without writing, and returns the keys that will get a time to live. */
-  private NamedKeys checkTimes(
-      Function<Consumer<KeyDifference>, RevertedKeys> find, SharedTimes shared) {
+  private NamedKeys checkTimes(Function<Consumer<KeyDifference>, RevertedKeys> find) {
     NamedKeys timed = new NamedKeys();
     NamedKeys withoutTime = new NamedKeys();
     Consumer<KeyDifference> count =
         write -> {
           KeyContent after = write.after();
           if (after != null && after.hasTimeToLive()) {
-            shared.expectRow();
             (after.ttlMillis() == 0 ? withoutTime : timed).add(write.key());
           }
         };

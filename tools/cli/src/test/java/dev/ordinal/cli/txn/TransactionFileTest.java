@@ -82,6 +82,7 @@ class TransactionFileTest {
         .isEqualTo(Operation.reallocate(KEY, Demand.exclusive(Key.of("n"))));
     assertThat(operation("'reallocate': [" + demand + "}], 'replacing': 'n'"))
         .isEqualTo(Operation.reallocate(KEY, KeyRange.prefix("n"), cpu));
+    assertThat(operation("'extend': '2h'")).isEqualTo(Operation.extend(KEY, Duration.ofHours(2)));
   }
 
   @Test
@@ -94,6 +95,7 @@ class TransactionFileTest {
     refuses("{'groups': [{'readRanges': [{'start': 'k'}], " + put + "}]}", "need \"readOrder\"");
     refuses("{'groups': [{'alternatives': [{" + put + "}], " + put + "}]}", "not both");
     refusesOperation("'update': '', 'ttl': '1s'", "\"ttl\" on k needs");
+    refusesOperation("'extend': '5'", "\"extend\" on k must be a time with a unit");
     refusesOperation("'put': '', 'ttl': '5'", "a time with a unit");
     refusesOperation("'put': '', 'replacing': 'n'", "needs \"reallocate\"");
     refusesOperation("'reallocate': [], 'replacing': ''", "not empty");
@@ -120,6 +122,7 @@ class TransactionFileTest {
               {'amounts': {'cpu': 1}, 'pools': ['n'], 'distinct': 1, 'forced': false,
                'reserving': true, 'exclusive': false}]},
             {'key': 'k', 'reallocate': [], 'replacing': 'n'}, {'key': 'k', 'update': 'v'},
+            {'key': 'k', 'extend': '1s'},
             {'key': 'k', 'delete': true}, {'key': 'k', 'deleteUntil': 'l'}, {'key': 'k', 'add': 1},
             {'key': 'k', 'createCounter': {'value': 0, 'low': 0, 'high': 0}},
             {'key': 'k', 'setBounds': {'low': 0, 'high': 0}},
