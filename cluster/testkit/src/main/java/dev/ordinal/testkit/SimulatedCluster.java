@@ -59,7 +59,7 @@ public final class SimulatedCluster implements AutoCloseable {
   private static final Realm REALM = new Realm("us-east-1", "000000000000");
 
   private final EventLoop loop;
-  private final SimulatedStore journal;
+  final SimulatedStore journal;
   private final OrdinalClient client;
   private final ClusterStore store;
   private final TimeControl time;

@@ -1,5 +1,8 @@
 package dev.ordinal.testkit.store;
 
+import dev.ordinal.journal.record.Digest;
+import dev.ordinal.journal.state.LeaseBounds;
+import java.util.stream.LongStream;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.journal.transaction.Command;
@@ -88,6 +91,15 @@ public final class SimulatedStore {
   /** Holds back all news for the mirrors and subscriptions of the process. */
   public void delayMirrors(SimulatedProcess process, Duration duration) {
     link(process).ifPresent(link -> link.delayMirrors(duration));
+  }
+
+  /** Lets others take all leases that are left, for {@code duration}. */
+  public void takeAllLeases(Duration duration) {
+    List<Command> grants =
+        LongStream.rangeClosed(1, LeaseBounds.LEASES_MAX)
+            .<Command>mapToObj(lease -> new Command.GrantLease(lease, duration.toMillis()))
+            .toList();
+    var _ = log.journal().apply(log.journal().head().slot().slot() + 1, Digest.START, grants, 0);
   }
 
   /** Ends the leases of the process. It learns of that with its next keep-alive. */

@@ -1,10 +1,11 @@
 package dev.ordinal.engine.preemption;
 
+import dev.ordinal.testkit.StoreLimits;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.blox.model.Environment;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.Operation;
 import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
@@ -32,7 +33,6 @@ import dev.ordinal.testkit.junit.OrdinalTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -272,7 +272,7 @@ class ReservationIT {
     all.service("logs", "c256", "'schedulingStrategy': 'DAEMON'");
     all.run("c256", "");
     Task crashed = all.live("service:logs").getFirst();
-    takeAllLeases();
+    StoreLimits.takeAllLeases(cluster);
 
     cluster.exit(crashed.id(), 1);
     all.pass(10);
@@ -290,30 +290,5 @@ class ReservationIT {
         """);
     assertThat(cluster.catalog().forPlacement("default")).hasSize(2);
     assertThat(all.reservations()).isEmpty();
-  }
-
-  /** Long keys use up the bytes of all leases, down to less than one more lease needs. */
-  private void takeAllLeases() {
-    List<Tenure> leases =
-        Stream.generate(() -> Tenure.leased(cluster.client().lease(Duration.ofDays(1))))
-            .limit(8)
-            .toList();
-    int taken = 0;
-    for (int keys = 512, padding = 4_000; padding > 0 && taken < 200_000; ) {
-      Transaction.Builder puts = Transaction.blind();
-      for (int index = taken; index < taken + keys; index++) {
-        puts.put(
-            Key.of("l".repeat(padding) + index), Value.of(""), leases.get(index % leases.size()));
-      }
-      if (cluster.client().commit(puts.build()).isCommitted()) {
-        taken += keys;
-      } else if (keys > 1) {
-        keys /= 2;
-      } else {
-        padding /= 2;
-      }
-    }
-    assertThatThrownBy(() -> cluster.client().lease(Duration.ofDays(1)))
-        .hasMessageContaining("leases");
   }
 }
