@@ -184,7 +184,7 @@ public final class RandomCommands {
     long since = random.nextInt(4) == 0 ? random.nextLong(mark + 2) : mark;
     long grace = random.nextInt(8) == 0 ? random.nextInt(500) : 0;
     // Rows with a deadline outlast short ticks.
-    int scale = made - 5 > level09At ? 5 : 1;
+    int scale = groups.pools() != null && made - 5 > level09At ? 5 : 1;
     return new Command.Tick(since, (long) scale * random.nextInt(400), grace);
   }
 

@@ -1,5 +1,8 @@
 package dev.ordinal.testkit.store;
 
+import dev.ordinal.journal.transaction.Transaction;
+import dev.ordinal.journal.transaction.Operation;
+import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
@@ -61,14 +64,15 @@ final class SimulatedLog {
   private final List<Consumer<JournalRecord>> listeners = new ArrayList<>();
   private final Supplier<List<Long>> keptAlive;
 
-  /** Holds the last write of each reservation and stamp. */
-  private final Map<Key, Renewal> reservations = new TreeMap<>();
+  /** For each reservation and stamp, the nanoseconds of its owner's last write. */
+  private final Map<Key, Long> reservations = new TreeMap<>();
+
+  /** Whether this log renews them in place of their owners, which is no work. */
+  private boolean isRenewing;
 
   private long tickedMillis;
   private int elections;
   private long lastWorkOrder;
-
-  private record Renewal(long lease, long nanos) {}
 
   /** {@code keptAlive} gives the leases that must outlast skipped time. */
   SimulatedLog(EventLoop loop, Supplier<List<Long>> keptAlive) {
@@ -130,12 +134,19 @@ final class SimulatedLog {
 
   private void publish(dev.ordinal.proto.store.v1.Record message) {
     JournalRecord committed = RecordDecoder.decode(message);
+    if (!isRenewing) {
+      noteWork(message, committed);
+    }
+    listeners.forEach(listener -> listener.accept(committed));
+  }
+
+  private void noteWork(dev.ordinal.proto.store.v1.Record message, JournalRecord committed) {
     for (Effect effect : message.getEffectsList()) {
       Key key = Key.of(effect.getKey().toByteArray());
       if (effect.getLease() == 0) {
         reservations.remove(key);
       } else if (RESERVATIONS.contains(key) || STAMPS.contains(key)) {
-        reservations.put(key, new Renewal(effect.getLease(), loop.world().nanoTime()));
+        reservations.put(key, loop.world().nanoTime());
       }
     }
     if (committed.changes().stream()
@@ -143,8 +154,6 @@ final class SimulatedLog {
       lastWorkOrder = committed.order().value();
       loop.markActive();
     }
-
-    listeners.forEach(listener -> listener.accept(committed));
   }
 
   private void tickLater() {
@@ -168,16 +177,13 @@ final class SimulatedLog {
     // An owner that has renewed its reservation so far would have done so in the skipped time.
     reservations
         .values()
-        .removeIf(last -> loop.world().nanoTime() - last.nanos > RENEWED_WITHIN_NANOS);
+        .removeIf(last -> loop.world().nanoTime() - last > RENEWED_WITHIN_NANOS);
+    if (hasSkipped && !reservations.isEmpty()) {
+      renewReservations(now - tickedMillis + Reservation.LIFETIME.toMillis());
+    }
     do {
       if (hasSkipped) {
-        apply(
-            new Command.KeepAlive(
-                Stream.concat(
-                        keptAlive.get().stream(),
-                        reservations.values().stream().map(Renewal::lease).distinct())
-                    .toList(),
-                List.of()));
+        apply(new Command.KeepAlive(keptAlive.get(), List.of()));
       }
       boolean isCapped = journal.head().clock().hasNewDeadline();
       long elapsedMax = isCapped ? Clock.LAG_MILLIS_MAX : Command.Tick.ELAPSED_MILLIS_MAX;
@@ -185,6 +191,22 @@ final class SimulatedLog {
       tickedMillis += elapsed;
       tick(elapsed, Duration.ZERO);
     } while (tickedMillis < now);
+  }
+
+  private void renewReservations(long millis) {
+    long ttl = Math.min(millis, Limits.TTL_MILLIS_MAX);
+    List<Operation> extensions = new ArrayList<>();
+    for (Key key : reservations.keySet()) {
+      var row = dev.ordinal.journal.transaction.Key.wrap(key.toBytes());
+      extensions.add(new Operation.Extend(row, ttl, true));
+    }
+    long order = lastOrder();
+    isRenewing = true;
+    Outcome outcome = apply(new Command.Submit(Transaction.blind(extensions), order, 0));
+    isRenewing = false;
+    if (!(outcome instanceof Outcome.Committed)) {
+      throw new IllegalStateException("reservations were not renewed: " + outcome);
+    }
   }
 
   private void tick(long elapsedMillis, Duration grace) {

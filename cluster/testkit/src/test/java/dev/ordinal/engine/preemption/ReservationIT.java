@@ -267,7 +267,7 @@ class ReservationIT {
   }
 
   @Test
-  void tasksStartAndEndAndInstancesRegisterWhenNoLeaseIsLeft() {
+  void tasksStartAndReserveAndInstancesRegisterWhenNoLeaseIsLeft() {
     cluster.jobs().setPatience(Duration.ZERO);
     all.service("logs", "c256", "'schedulingStrategy': 'DAEMON'");
     all.run("c256", "");
@@ -280,7 +280,8 @@ class ReservationIT {
 
     all.gang("gang", "c256", 3, 1);
     all.job("small", "c256", 1, 0);
-    assertThat(all.live("job:small")).hasSize(1);
+    assertThat(all.reservations()).isNotEmpty();
+    assertThat(all.live("job:small")).isEmpty();
 
     all.call(
         "RegisterContainerInstance",
@@ -289,6 +290,5 @@ class ReservationIT {
                             {'name': 'MEMORY', 'type': 'INTEGER', 'integerValue': 1000}]}
         """);
     assertThat(cluster.catalog().forPlacement("default")).hasSize(2);
-    assertThat(all.reservations()).isEmpty();
   }
 }
