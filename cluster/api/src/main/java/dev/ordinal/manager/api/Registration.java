@@ -145,7 +145,8 @@ record Registration(ApiContext site) {
   }
 
   /**
-   * Capacity for daemons takes a lease. An instance must register even if the store has none left.
+   * Below the store's feature level 0.10, capacity for daemons takes a lease. An instance must
+   * register even if the store has none left.
    */
   private static String changeKeepingRoom(Function<Boolean, String> change) {
     try {

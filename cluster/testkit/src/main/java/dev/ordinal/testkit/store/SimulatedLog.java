@@ -1,8 +1,5 @@
 package dev.ordinal.testkit.store;
 
-import dev.ordinal.journal.transaction.Transaction;
-import dev.ordinal.journal.transaction.Operation;
-import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
@@ -22,7 +19,10 @@ import dev.ordinal.journal.state.Clock;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.store.RowStateStore;
 import dev.ordinal.journal.transaction.Command;
+import dev.ordinal.journal.transaction.Limits;
+import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Stamp;
+import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.journal.validation.Horizon;
 import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.reservation.Reservation;
@@ -175,9 +175,7 @@ final class SimulatedLog {
     long now = loop.now().toEpochMilli();
     boolean hasSkipped = now - tickedMillis > Pace.DEFAULT.idle().toMillis();
     // An owner that has renewed its reservation so far would have done so in the skipped time.
-    reservations
-        .values()
-        .removeIf(last -> loop.world().nanoTime() - last > RENEWED_WITHIN_NANOS);
+    reservations.values().removeIf(last -> loop.world().nanoTime() - last > RENEWED_WITHIN_NANOS);
     if (hasSkipped && !reservations.isEmpty()) {
       renewReservations(now - tickedMillis + Reservation.LIFETIME.toMillis());
     }

@@ -1,14 +1,8 @@
 package dev.ordinal.engine.preemption;
 
-import dev.ordinal.testkit.StoreLimits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.blox.model.Environment;
-import dev.ordinal.client.Key;
-import dev.ordinal.client.Operation;
-import dev.ordinal.client.Tenure;
-import dev.ordinal.client.Transaction;
-import dev.ordinal.client.Value;
 import dev.ordinal.engine.Engine;
 import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.kit.Policy;
@@ -28,6 +22,7 @@ import dev.ordinal.testkit.InstanceSpec;
 import dev.ordinal.testkit.JobSpec;
 import dev.ordinal.testkit.SimulatedCluster;
 import dev.ordinal.testkit.SimulatedScheduler;
+import dev.ordinal.testkit.StoreLimits;
 import dev.ordinal.testkit.TaskBehavior;
 import dev.ordinal.testkit.junit.OrdinalTest;
 import java.time.Duration;
