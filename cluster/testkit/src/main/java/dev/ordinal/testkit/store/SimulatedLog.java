@@ -15,10 +15,14 @@ import dev.ordinal.journal.retention.RetentionChange;
 import dev.ordinal.journal.retention.RetentionPolicy;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.settings.SettingsChange;
+import dev.ordinal.journal.state.Clock;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.store.RowStateStore;
 import dev.ordinal.journal.transaction.Command;
+import dev.ordinal.journal.transaction.Limits;
+import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Stamp;
+import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.journal.validation.Horizon;
 import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.reservation.Reservation;
@@ -60,14 +64,15 @@ final class SimulatedLog {
   private final List<Consumer<JournalRecord>> listeners = new ArrayList<>();
   private final Supplier<List<Long>> keptAlive;
 
-  /** Holds the last write of each reservation and stamp. */
-  private final Map<Key, Renewal> reservations = new TreeMap<>();
+  /** For each reservation and stamp, the nanoseconds of its owner's last write. */
+  private final Map<Key, Long> reservations = new TreeMap<>();
+
+  /** Whether this log renews them in place of their owners, which is no work. */
+  private boolean isRenewing;
 
   private long tickedMillis;
   private int elections;
   private long lastWorkOrder;
-
-  private record Renewal(long lease, long nanos) {}
 
   /** {@code keptAlive} gives the leases that must outlast skipped time. */
   SimulatedLog(EventLoop loop, Supplier<List<Long>> keptAlive) {
@@ -129,12 +134,19 @@ final class SimulatedLog {
 
   private void publish(dev.ordinal.proto.store.v1.Record message) {
     JournalRecord committed = RecordDecoder.decode(message);
+    if (!isRenewing) {
+      noteWork(message, committed);
+    }
+    listeners.forEach(listener -> listener.accept(committed));
+  }
+
+  private void noteWork(dev.ordinal.proto.store.v1.Record message, JournalRecord committed) {
     for (Effect effect : message.getEffectsList()) {
       Key key = Key.of(effect.getKey().toByteArray());
       if (effect.getLease() == 0) {
         reservations.remove(key);
       } else if (RESERVATIONS.contains(key) || STAMPS.contains(key)) {
-        reservations.put(key, new Renewal(effect.getLease(), loop.world().nanoTime()));
+        reservations.put(key, loop.world().nanoTime());
       }
     }
     if (committed.changes().stream()
@@ -142,8 +154,6 @@ final class SimulatedLog {
       lastWorkOrder = committed.order().value();
       loop.markActive();
     }
-
-    listeners.forEach(listener -> listener.accept(committed));
   }
 
   private void tickLater() {
@@ -165,23 +175,36 @@ final class SimulatedLog {
     long now = loop.now().toEpochMilli();
     boolean hasSkipped = now - tickedMillis > Pace.DEFAULT.idle().toMillis();
     // An owner that has renewed its reservation so far would have done so in the skipped time.
-    reservations
-        .values()
-        .removeIf(last -> loop.world().nanoTime() - last.nanos > RENEWED_WITHIN_NANOS);
+    reservations.values().removeIf(last -> loop.world().nanoTime() - last > RENEWED_WITHIN_NANOS);
+    if (hasSkipped && !reservations.isEmpty()) {
+      renewReservations(now - tickedMillis + Reservation.LIFETIME.toMillis());
+    }
     do {
       if (hasSkipped) {
-        apply(
-            new Command.KeepAlive(
-                Stream.concat(
-                        keptAlive.get().stream(),
-                        reservations.values().stream().map(Renewal::lease).distinct())
-                    .toList(),
-                List.of()));
+        apply(new Command.KeepAlive(keptAlive.get(), List.of()));
       }
-      long elapsed = Math.min(now - tickedMillis, Command.Tick.ELAPSED_MILLIS_MAX);
+      boolean isCapped = journal.head().clock().hasNewDeadline();
+      long elapsedMax = isCapped ? Clock.LAG_MILLIS_MAX : Command.Tick.ELAPSED_MILLIS_MAX;
+      long elapsed = Math.min(now - tickedMillis, elapsedMax);
       tickedMillis += elapsed;
       tick(elapsed, Duration.ZERO);
     } while (tickedMillis < now);
+  }
+
+  private void renewReservations(long millis) {
+    long ttl = Math.min(millis, Limits.TTL_MILLIS_MAX);
+    List<Operation> extensions = new ArrayList<>();
+    for (Key key : reservations.keySet()) {
+      var row = dev.ordinal.journal.transaction.Key.wrap(key.toBytes());
+      extensions.add(new Operation.Extend(row, ttl, true));
+    }
+    long order = lastOrder();
+    isRenewing = true;
+    Outcome outcome = apply(new Command.Submit(Transaction.blind(extensions), order, 0));
+    isRenewing = false;
+    if (!(outcome instanceof Outcome.Committed)) {
+      throw new IllegalStateException("reservations were not renewed: " + outcome);
+    }
   }
 
   private void tick(long elapsedMillis, Duration grace) {

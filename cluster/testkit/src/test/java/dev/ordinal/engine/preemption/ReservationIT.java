@@ -3,11 +3,6 @@ package dev.ordinal.engine.preemption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.blox.model.Environment;
-import dev.ordinal.client.Key;
-import dev.ordinal.client.Operation;
-import dev.ordinal.client.Tenure;
-import dev.ordinal.client.Transaction;
-import dev.ordinal.client.Value;
 import dev.ordinal.engine.Engine;
 import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.kit.Policy;
@@ -27,6 +22,7 @@ import dev.ordinal.testkit.InstanceSpec;
 import dev.ordinal.testkit.JobSpec;
 import dev.ordinal.testkit.SimulatedCluster;
 import dev.ordinal.testkit.SimulatedScheduler;
+import dev.ordinal.testkit.StoreLimits;
 import dev.ordinal.testkit.TaskBehavior;
 import dev.ordinal.testkit.junit.OrdinalTest;
 import java.time.Duration;
@@ -266,12 +262,12 @@ class ReservationIT {
   }
 
   @Test
-  void tasksStartAndEndAndInstancesRegisterWhenNoLeaseIsLeft() {
+  void tasksStartAndReserveAndInstancesRegisterWhenNoLeaseIsLeft() {
     cluster.jobs().setPatience(Duration.ZERO);
     all.service("logs", "c256", "'schedulingStrategy': 'DAEMON'");
     all.run("c256", "");
     Task crashed = all.live("service:logs").getFirst();
-    takeAllLeases();
+    StoreLimits.takeAllLeases(cluster);
 
     cluster.exit(crashed.id(), 1);
     all.pass(10);
@@ -279,7 +275,8 @@ class ReservationIT {
 
     all.gang("gang", "c256", 3, 1);
     all.job("small", "c256", 1, 0);
-    assertThat(all.live("job:small")).hasSize(1);
+    assertThat(all.reservations()).isNotEmpty();
+    assertThat(all.live("job:small")).isEmpty();
 
     all.call(
         "RegisterContainerInstance",
@@ -288,27 +285,5 @@ class ReservationIT {
                             {'name': 'MEMORY', 'type': 'INTEGER', 'integerValue': 1000}]}
         """);
     assertThat(cluster.catalog().forPlacement("default")).hasSize(2);
-    assertThat(all.reservations()).isEmpty();
-  }
-
-  /** Each time to live of a transaction takes one. */
-  private void takeAllLeases() {
-    int taken = 0;
-    for (int step = 2_048; step > 0 && taken < 200_000; ) {
-      Transaction.Builder puts = Transaction.blind();
-      for (int index = 0; index < step; index++) {
-        puts.operation(
-            Operation.put(
-                    Key.of("l" + (taken + index)),
-                    Value.of(""),
-                    Tenure.limited(Duration.ofHours(1).plusSeconds(index)))
-                .asBlind());
-      }
-      if (cluster.client().commit(puts.build()).isCommitted()) {
-        taken += step;
-      } else {
-        step /= 2;
-      }
-    }
   }
 }
