@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordinal.proto.store.v1.Operation;
+import dev.ordinal.server.testing.Requests;
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.protobuf.Message;
 import com.google.rpc.RetryInfo;
@@ -166,13 +168,16 @@ class OverloadTest {
     return refused;
   }
 
+  /** Deletions of ranges wait for each other, so the queue fills however slowly they arrive. */
   private static CommitFrame burst() {
+    Operation.Builder deletion = Operation.newBuilder().setKey(Requests.bytes("burst/"));
+    deletion.getDeleteRangeBuilder().setEnd(Requests.bytes("burst0"));
     CommitFrame.Builder frame = CommitFrame.newBuilder();
     for (int tag = 0; tag < BURST; tag++) {
       frame.addTransactions(
           TaggedTransaction.newBuilder()
               .setTag(tag)
-              .setTransaction(transaction(put("burst/" + tag, "value"))));
+              .setTransaction(transaction(deletion.setBlind(true).build())));
     }
     return frame.build();
   }
