@@ -22,6 +22,13 @@ public final class Backlog {
   /** An outcome is planned this long before its deadline, to allow for pauses and the way back. */
   private static final long RESERVE_NANOS = Duration.ofMillis(500).toNanos();
 
+  /**
+   * Light proposals that go out of turn may take this part of the time, averaged over the burst.
+   */
+  private static final int OUT_OF_TURN_DIVISOR = 8;
+
+  private static final long OUT_OF_TURN_BURST_NANOS = Duration.ofMillis(200).toNanos();
+
   /** The limit of one slot. */
   private static final Quota GROUP = Settings.DEFAULT.batch();
 
@@ -31,6 +38,9 @@ public final class Backlog {
   private final Window window;
   private final FairQueue queue;
   private final FollowerPace pace = new FollowerPace();
+
+  /** The light proposals that have gone out of turn have used up their part until then. */
+  private long outOfTurnUntilNanos;
 
   /** Receives the decisions, in their order. It must not call the backlog. */
   public interface Output {
@@ -51,6 +61,7 @@ public final class Backlog {
   public Backlog(Quota bounds, Output output, long nowNanos) {
     this.bounds = bounds;
     this.output = output;
+    this.outOfTurnUntilNanos = nowNanos;
     this.costs = new CostModel(nowNanos);
     this.window = new Window(costs);
     this.queue = new FairQueue(costs, window::laneOf);
@@ -143,9 +154,34 @@ public final class Backlog {
     while (goesOn && queue.commands() > 0) {
       goesOn =
           proposeOne(Lane.URGENT, nowNanos)
-              || proposeOne(Lane.LIGHT, nowNanos)
-              || (!pace.waits() && (proposeLong(nowNanos) || proposeOne(Lane.ORDINARY, nowNanos)));
+              || proposeLight(nowNanos)
+              || (!pace.waits() && (proposeLong(nowNanos) || proposeOrdinary(nowNanos)));
     }
+  }
+
+  /**
+   * Enough light senders are a bulk load too, so they go out of turn only for a part of the time.
+   */
+  private boolean proposeLight(long nowNanos) {
+    Entry first = queue.first(Lane.LIGHT);
+    if (first == null || !window.isOpen(Lane.LIGHT)) {
+      return false;
+    }
+    if (pace.waits() || queue.hasEarlier(Lane.ORDINARY, first)) {
+      if (outOfTurnUntilNanos - nowNanos > OUT_OF_TURN_BURST_NANOS) {
+        return false;
+      }
+      long from = outOfTurnUntilNanos - nowNanos > 0 ? outOfTurnUntilNanos : nowNanos;
+      outOfTurnUntilNanos = from + OUT_OF_TURN_DIVISOR * costs.estimate(first.work());
+    }
+    return proposeOne(Lane.LIGHT, nowNanos);
+  }
+
+  private boolean proposeOrdinary(long nowNanos) {
+    Entry first = queue.first(Lane.ORDINARY);
+    return first != null
+        && !queue.hasEarlier(Lane.LIGHT, first)
+        && proposeOne(Lane.ORDINARY, nowNanos);
   }
 
   /** Returns whether the queue has changed. */
@@ -196,8 +232,7 @@ public final class Backlog {
   /** The first long entry, unless an ordinary one has had less of its share. */
   private @Nullable Entry nextLong() {
     Entry next = queue.first(Lane.LONG);
-    Entry rival = next == null ? null : queue.first(Lane.ORDINARY);
-    return next != null && rival != null && rival.flow.served < next.flow.served ? null : next;
+    return next != null && queue.hasEarlier(Lane.ORDINARY, next) ? null : next;
   }
 
   private Event.Proposed take(Entry first, long nowNanos) {
@@ -211,9 +246,12 @@ public final class Backlog {
       return true;
     }
     Waiter waiter = entry.request.waiter();
-    long needed = costs.windowNanos() + costs.scaled(entry.work().nanos());
+    Work work = entry.work();
+    long needed = window.longNanosLeft(nowNanos) + costs.windowNanos() + costs.estimate(work);
     long half = (waiter.deadlineNanos() - entry.arrivedNanos) / 2;
-    long margin = Math.max(needed, Math.min(needed + RESERVE_NANOS, half));
+    // An open-ended proposal may take far longer than its predecessors.
+    long wanted = work.isOpenEnded() ? half : Math.min(needed + RESERVE_NANOS, half);
+    long margin = Math.max(needed, wanted);
     return waiter.deadlineNanos() - nowNanos > margin && !waiter.isGone().getAsBoolean();
   }
 

@@ -58,6 +58,11 @@ final class CostModel {
     return BACKLOG_NANOS + 2 * latencyNanos;
   }
 
+  /** The part of a window that may be undecided. */
+  long undecidedNanos() {
+    return windowNanos() - BACKLOG_NANOS / 2;
+  }
+
   /** A decision took {@code nanos}. A single slow one, as after a pause, changes nothing. */
   void timed(long nanos, long nowNanos) {
     latencyNanos = Math.min(nanos, lastLatencyNanos);

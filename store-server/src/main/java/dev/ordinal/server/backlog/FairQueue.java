@@ -1,47 +1,40 @@
 package dev.ordinal.server.backlog;
 
 import dev.ordinal.consensus.core.Quota;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.SequencedSet;
-import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The waiting entries, in the order of weighted fair queueing. A flow's virtual time advances by
- * the cost of its proposals, times the number of active flows of its identity. The flow whose first
- * entry would be done earliest goes next, so a small entry of a quiet flow overtakes all bulk work.
+ * The waiting entries, in the order of fair queueing on two levels. The identity that has been
+ * served least goes next. Within it, the flow whose first entry would be done earliest goes next,
+ * so a small entry of a quiet flow overtakes all bulk work.
  *
- * <p>Invariant: a flow is lined up in the lane of its first entry, if it has one.
+ * <p>Invariant: a flow is lined up in the lane of its first entry, if it has one. A share is lined
+ * up in the lanes of all its flows.
  */
 final class FairQueue {
-  /** A flow pays for at most this much of its past work. */
-  private static final long DEBT_NANOS_MAX = Duration.ofSeconds(2).toNanos();
-
   private static final int RESTING_MAX = 4_096;
 
-  private static final Comparator<Flow> BY_DUE =
-      Comparator.<Flow>comparingLong(flow -> flow.due).thenComparingLong(flow -> flow.turn);
+  private static final Comparator<Share> BY_SERVED =
+      Comparator.<Share>comparingLong(share -> share.served).thenComparingLong(share -> share.turn);
 
   private final CostModel costs;
   private final Function<Flow, Lane> laneOf;
   private final Map<Sender, Flow> flows = new HashMap<>();
-  private final Map<String, Integer> activeFlows = new HashMap<>();
-  private final Map<Lane, NavigableSet<Flow>> lines = new EnumMap<>(Lane.class);
+  private final Map<String, Share> shares = new HashMap<>();
+  private final Lines<Share> lines = new Lines<>(BY_SERVED, share -> share.served);
 
   /** Inactive flows. While others wait, a flow must not shed its debt between two proposals. */
   private final SequencedSet<Flow> resting = new LinkedHashSet<>();
 
-  private long virtualNow;
   private long turns;
   private int commands;
   private long bytes;
@@ -50,9 +43,6 @@ final class FairQueue {
   FairQueue(CostModel costs, Function<Flow, Lane> laneOf) {
     this.costs = costs;
     this.laneOf = laneOf;
-    for (Lane lane : Lane.values()) {
-      lines.put(lane, new TreeSet<>(BY_DUE));
-    }
   }
 
   int commands() {
@@ -64,19 +54,30 @@ final class FairQueue {
   }
 
   void add(Request request, long nowNanos) {
-    Flow flow = flows.computeIfAbsent(request.waiter().sender(), Flow::new);
+    Flow flow = flows.computeIfAbsent(request.waiter().sender(), this::newFlow);
+    Share share = flow.share;
     if (!flow.isActive()) {
       resting.remove(flow);
-      activeFlows.merge(flow.sender.identity(), 1, Integer::sum);
+      share.activeFlows++;
     }
     Entry entry = new Entry(request, flow, nowNanos);
-    flow.waiting.addLast(entry);
     count(entry, 1);
-    if (flow.waiting.size() == 1) {
-      flow.served = Math.max(flow.served, virtualNow);
-      flow.progressNanos = nowNanos;
-      lineUp(flow);
+    if (!flow.waiting.isEmpty()) {
+      flow.waiting.addLast(entry);
+      return;
     }
+    leaveLines(flow);
+    share.served = share.lines.isEmpty() ? lines.withoutSavings(share.served) : share.served;
+    flow.served = share.lines.withoutSavings(flow.served);
+    flow.progressNanos = nowNanos;
+    flow.waiting.addLast(entry);
+    resume(flow);
+  }
+
+  private Flow newFlow(Sender sender) {
+    Share share = shares.computeIfAbsent(sender.identity(), _ -> new Share());
+    share.flows++;
+    return new Flow(sender, share);
   }
 
   private void count(Entry entry, int sign) {
@@ -90,34 +91,48 @@ final class FairQueue {
 
   /** The entry that is next in {@code lane}; null if there is none. */
   @Nullable Entry first(Lane lane) {
-    NavigableSet<Flow> line = line(lane);
-    return line.isEmpty() ? null : line.getFirst().waiting.getFirst();
+    NavigableSet<Share> line = lines.of(lane);
+    return line.isEmpty() ? null : line.getFirst().lines.of(lane).getFirst().waiting.getFirst();
+  }
+
+  /** Whether the first entry of {@code lane} has had less of its share than {@code entry}. */
+  boolean hasEarlier(Lane lane, Entry entry) {
+    Entry rival = first(lane);
+    if (rival == null) {
+      return false;
+    }
+    return rival.flow.share == entry.flow.share
+        ? rival.flow.served < entry.flow.served
+        : rival.flow.share.served < entry.flow.share.served;
   }
 
   /** The flows that have waiting entries. */
   List<Flow> waitingFlows() {
     List<Flow> all = new ArrayList<>();
-    lines.values().forEach(all::addAll);
+    for (Lane lane : lines.lanes()) {
+      lines.of(lane).forEach(share -> all.addAll(share.lines.of(lane)));
+    }
     return all;
   }
 
   /** Takes the first entry of {@code flow} to propose it, and charges the estimate. */
   Entry take(Flow flow) {
-    long earliest = flow.served;
-    for (NavigableSet<Flow> line : lines.values()) {
-      earliest = line.isEmpty() ? earliest : Math.min(earliest, line.getFirst().served);
-    }
-    virtualNow = Math.max(virtualNow, earliest);
+    lines.advance(flow.share);
+    flow.share.lines.advance(flow);
     Entry entry = flow.waiting.getFirst();
     entry.estimateNanos = costs.estimate(entry.work());
-    flow.served += entry.estimateNanos * weight(flow);
     flow.flying++;
     flow.flyingNanos += entry.work().nanos();
-    return removeFirst(flow);
+    return removeFirst(flow, entry.estimateNanos);
   }
 
   Entry removeFirst(Flow flow) {
-    leaveLine(flow);
+    return removeFirst(flow, 0);
+  }
+
+  private Entry removeFirst(Flow flow, long chargedNanos) {
+    leaveLines(flow);
+    charge(flow, chargedNanos);
     Entry entry = flow.waiting.removeFirst();
     count(entry, -1);
     resume(flow);
@@ -127,12 +142,17 @@ final class FairQueue {
   /** {@code entry} has left consensus, and has cost {@code nanos}. */
   void settle(Entry entry, long nanos, long nowNanos) {
     Flow flow = entry.flow;
-    leaveLine(flow);
-    flow.served += (nanos - entry.estimateNanos) * weight(flow);
+    leaveLines(flow);
+    charge(flow, nanos - entry.estimateNanos);
     flow.flying--;
     flow.flyingNanos -= entry.work().nanos();
     flow.progressNanos = nowNanos;
     resume(flow);
+  }
+
+  private static void charge(Flow flow, long nanos) {
+    flow.served += nanos;
+    flow.share.served += nanos;
   }
 
   /**
@@ -147,8 +167,8 @@ final class FairQueue {
     Flow largest =
         waitingFlows().stream()
             .max(
-                Comparator.comparingLong(
-                    flow -> (byBytes ? flow.waitingBytes : flow.waitingCommands) * weight(flow)))
+                Comparator.comparingLong(flow ->
+                    (byBytes ? flow.waitingBytes : flow.waitingCommands) * flow.share.activeFlows))
             .orElseThrow();
     if (largest.waiting.getLast().work().commands() == commands) {
       return null;
@@ -161,42 +181,52 @@ final class FairQueue {
     return last;
   }
 
-  private long weight(Flow flow) {
-    return activeFlows.getOrDefault(flow.sender.identity(), 1);
-  }
-
-  private NavigableSet<Flow> line(Lane lane) {
-    return Objects.requireNonNull(lines.get(lane));
-  }
-
-  private void leaveLine(Flow flow) {
-    if (!flow.waiting.isEmpty()) {
-      line(flow.waiting.getFirst().lane).remove(flow);
+  /** Takes {@code flow} and its share out of the lines, until {@link #resume}. */
+  private void leaveLines(Flow flow) {
+    for (Lane lane : flow.share.lines.lanes()) {
+      lines.of(lane).remove(flow.share);
     }
-  }
-
-  private void lineUp(Flow flow) {
-    long weight = weight(flow);
-    Entry first = flow.waiting.getFirst();
-    first.lane = flow.sender.equals(Sender.STORE) ? Lane.URGENT : laneOf.apply(flow);
-    flow.served = Math.min(flow.served, virtualNow + DEBT_NANOS_MAX * weight);
-    flow.due = flow.served + costs.scaled(first.work().nanos()) * weight;
-    flow.turn = ++turns;
-    line(first.lane).add(flow);
+    if (!flow.waiting.isEmpty()) {
+      flow.share.lines.of(flow.waiting.getFirst().lane).remove(flow);
+    }
   }
 
   private void resume(Flow flow) {
     if (!flow.waiting.isEmpty()) {
       lineUp(flow);
     } else if (!flow.isActive()) {
-      activeFlows.computeIfPresent(flow.sender.identity(), (_, n) -> n == 1 ? null : n - 1);
+      flow.share.activeFlows--;
       resting.add(flow);
     }
+    lineUp(flow.share);
     while (resting.size() > (commands == 0 ? 0 : RESTING_MAX)) {
-      flows.remove(resting.removeFirst().sender);
+      forget(resting.removeFirst());
     }
-    if (flows.isEmpty()) {
-      virtualNow = 0;
+  }
+
+  private void lineUp(Flow flow) {
+    Entry first = flow.waiting.getFirst();
+    first.lane = flow.sender.equals(Sender.STORE) ? Lane.URGENT : laneOf.apply(flow);
+    flow.served = flow.share.lines.withBoundedDebt(flow.served);
+    flow.due = flow.served + costs.scaled(first.work().nanos());
+    flow.turn = ++turns;
+    flow.share.lines.of(first.lane).add(flow);
+  }
+
+  private void lineUp(Share share) {
+    share.served = lines.withBoundedDebt(share.served);
+    share.turn = ++turns;
+    for (Lane lane : share.lines.lanes()) {
+      if (!share.lines.of(lane).isEmpty()) {
+        lines.of(lane).add(share);
+      }
+    }
+  }
+
+  private void forget(Flow flow) {
+    flows.remove(flow.sender);
+    if (--flow.share.flows == 0) {
+      shares.remove(flow.sender.identity());
     }
   }
 }

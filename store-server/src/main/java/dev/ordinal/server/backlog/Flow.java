@@ -6,6 +6,7 @@ import java.util.Deque;
 /** The state of one {@link Sender} in the {@link FairQueue}. */
 final class Flow {
   final Sender sender;
+  final Share share;
   final Deque<Entry> waiting = new ArrayDeque<>(2);
 
   int waitingCommands;
@@ -31,8 +32,9 @@ final class Flow {
   /** When it began to wait, or last had a proposal in flight. */
   long progressNanos;
 
-  Flow(Sender sender) {
+  Flow(Sender sender, Share share) {
     this.sender = sender;
+    this.share = share;
   }
 
   boolean isActive() {

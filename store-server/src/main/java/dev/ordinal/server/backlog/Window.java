@@ -28,6 +28,9 @@ final class Window {
   private final Load ordinary = new Load();
   private final Load lengthy = new Load();
 
+  /** When the long proposals in flight are expected to be applied. */
+  private long longEndNanos;
+
   /** The sums of one lane. Costs are nominal. */
   private static final class Load {
     int count;
@@ -55,7 +58,7 @@ final class Window {
   }
 
   /**
-   * Whether {@code lane} takes another proposal. Only half of a window may be undecided. It then
+   * Whether {@code lane} takes another proposal. Only a part of a window may be undecided. It then
    * fills at least two slots, and one is replicated while the other is applied.
    */
   boolean isOpen(Lane lane) {
@@ -65,9 +68,15 @@ final class Window {
     return switch (lane) {
       case URGENT -> true;
       case LIGHT -> fits;
-      case ORDINARY -> load.count < 2 || (fits && costs.scaled(load.undecidedNanos) < window / 2);
+      case ORDINARY ->
+          load.count < 2 || (fits && costs.scaled(load.undecidedNanos) < costs.undecidedNanos());
       case LONG -> load.count == 0;
     };
+  }
+
+  /** The expected wait for the long proposals in flight. */
+  long longNanosLeft(long nowNanos) {
+    return lengthy.count == 0 ? 0 : Math.max(0, longEndNanos - nowNanos);
   }
 
   private Load load(Lane lane) {
@@ -80,6 +89,9 @@ final class Window {
   }
 
   void add(Entry entry, long nowNanos) {
+    if (entry.lane == Lane.LONG) {
+      longEndNanos = nowNanos + longNanosLeft(nowNanos) + entry.estimateNanos;
+    }
     entry.proposedNanos = nowNanos;
     entry.timesLatency =
         ordinary.count + lengthy.count <= 1

@@ -63,6 +63,43 @@ class BacklogTest implements Backlog.Output {
   }
 
   @Test
+  void anIdentityLosesNothingByManyConnections() {
+    Sender modest = new Sender("modest", 0);
+    offer(modest, BULK, 100);
+    LongStream.range(0, 100).forEach(each -> offer(new Sender("crowd", each), BULK, 1));
+    apply(40, 50);
+
+    assertThat(countApplied(modest)).isBetween(18L, 24L);
+  }
+
+  @Test
+  void aFloodOfLightSendersWaitsForALaggingQuorum() {
+    offer(GREEDY, BULK, 100);
+    for (int step = 0; step < 30; step++) {
+      applyBeside(0, 0);
+    }
+    Work light = new Work(1, 1_000, MILLI / 10, false);
+    LongStream.range(10, 500).forEach(each -> offer(new Sender("", each), light, 1));
+    int before = applied.size();
+    while (!log.isEmpty()) {
+      apply(1, 1);
+    }
+
+    assertThat(applied.size() - before).isBetween(1, 50);
+  }
+
+  @Test
+  void aDeletionThatWouldEndAfterItsDeadlineIsRefused() {
+    offer(GREEDY, DELETION, 8);
+    while (!log.isEmpty()) {
+      apply(1, 6_000);
+    }
+
+    assertThat(now).isLessThan(20_000 * MILLI);
+    assertThat(dropped.values()).containsOnly(Dropped.TOO_LATE);
+  }
+
+  @Test
   void sendersShareTheMeasuredTimeAndNotTheNumberOfTransactions() {
     offer(GREEDY, BULK, 100);
     offer(PROBE, BULK, 100);
