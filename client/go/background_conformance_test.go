@@ -73,6 +73,27 @@ func TestLeasesConform(t *testing.T) {
 	})
 }
 
+func TestGrantsConform(t *testing.T) {
+	runCases(t, "grants.json", func(t *testing.T, c struct {
+		Replies []string
+		Verdict string
+	}) {
+		t.Parallel()
+		replica := startStage(t)
+		replica.locked(func() {
+			replica.onKeepAlive = func(ids []uint64) ([]uint64, string) {
+				if reason := pop(&c.Replies); reason != "ENDED" {
+					return nil, reason
+				}
+				return ids, ""
+			}
+		})
+		lease := must(replica.connect(t, ordinal.WithLateGrants()).GrantLease(t.Context(), time.Hour))
+		replica.locked(func() { equal(t, len(c.Replies), 0) })
+		equal(t, lease.IsHeld(), c.Verdict == "held")
+	})
+}
+
 func TestMembersConform(t *testing.T) {
 	runCases(t, "members.json", func(t *testing.T, c struct{ Idle []string }) {
 		t.Parallel()

@@ -39,6 +39,18 @@ func TestARevocationWaitsNoLongerThanItsLeaseLasts(t *testing.T) {
 	replica.awaitRevocation(lease)
 }
 
+func TestALateGrantWhoseCallerGivesUpIsRevoked(t *testing.T) {
+	t.Parallel()
+	replica := startStage(t)
+	ctx, cancel := context.WithCancel(t.Context())
+	replica.locked(func() {
+		replica.onKeepAlive = func([]uint64) ([]uint64, string) { cancel(); return nil, hung }
+		replica.onRevoke = func() string { return "" }
+	})
+	is(t, errorOf(replica.connect(t, ordinal.WithLateGrants()).GrantLease(ctx, time.Hour)), context.Canceled)
+	replica.await(func() bool { return len(replica.revoked) == 1 })
+}
+
 func TestClosingAClientLetsItRevokeALostLease(t *testing.T) {
 	t.Parallel()
 	replica, replies := startStage(t), []string{lost, lost}

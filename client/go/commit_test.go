@@ -20,6 +20,20 @@ func TestAnUnknownReasonLeavesADoubtThatMatchesNoOtherKind(t *testing.T) {
 	equal(t, errors.Is(errorOf(client.Delete(t.Context(), "k")), ordinal.ErrStoreFull), false)
 }
 
+func TestAnOverloadedCommitIsNotSentAgainTooLateForAnOutcome(t *testing.T) {
+	replica := start(t, &scripted{failures: []string{overloadedForLong}})
+	err := errorOf(replica.connect(t).Delete(t.Context(), "k"))
+	is(t, err, ordinal.ErrUnavailable)
+	equal(t, errors.Is(err, ordinal.ErrOutcomeUnknown), false)
+	equal(t, replica.numbers(), []string{"1/1/0"})
+}
+
+func TestEachOverloadGivesTheNextAttemptMoreTime(t *testing.T) {
+	replica := start(t, &scripted{failures: []string{"OVERLOADED", "OVERLOADED"}})
+	must(replica.connect(t, ordinal.WithTimeout(time.Hour)).Delete(t.Context(), "k"))
+	replica.locked(func() { equal(t, replica.timeouts[2] > 2*patience, true) })
+}
+
 func TestACancelledCommitIsUnknownUntilTheStoreTells(t *testing.T) {
 	replica := start(t, &scripted{failures: []string{hung}})
 	client := replica.connect(t)

@@ -1,6 +1,9 @@
 package ordinal
 
-import "time"
+import (
+	"math"
+	"time"
+)
 
 // WithFirstAttempt keeps a busy machine from adding a timeout to a test's script.
 func WithFirstAttempt(limit time.Duration) Option { return func(c *config) { c.firstAttempt = limit } }
@@ -24,3 +27,6 @@ func WithRevokeGrace(grace time.Duration) Option { return func(c *config) { c.re
 
 // WithRenewalsPerTTL lets a test see the renewals of a lease that no busy machine loses.
 func WithRenewalsPerTTL(count int) Option { return func(c *config) { c.renewalsPerTTL = count } }
+
+// WithLateGrants makes each grant count as one that has waited in the store.
+func WithLateGrants() Option { return func(c *config) { c.lateGrantDivisor = math.MaxInt } }

@@ -152,6 +152,7 @@ func (k *keeper) settle(leases []*Lease, sent time.Time, ended []uint64, isDenie
 		case !isDenied:
 			lease.term.renew(sent)
 			lease.expiry.Reset(lease.term.heldUntil.Sub(now))
+			wake(lease.renewed)
 		}
 	}
 	return hasEndedAny

@@ -9,8 +9,6 @@ import (
 	pb "example.com/ordinal/internal/storepb"
 )
 
-const grantsMax = 3
-
 // A LeaseID identifies a lease in the store.
 type LeaseID uint64
 
@@ -21,6 +19,8 @@ type Lease struct {
 	id     LeaseID
 	held   context.Context
 	lose   context.CancelFunc
+	// It gets an element with a renewal.
+	renewed chan struct{}
 
 	// The keeper's lock guards these.
 	term   leaseTerm
@@ -33,24 +33,46 @@ func (c *Client) GrantLease(ctx context.Context, ttl time.Duration) (*Lease, err
 		return nil, invalid("the lease's time to live is %v; give a duration such as 10*time.Second", ttl)
 	}
 	lease := &Lease{keeper: c.leases, id: LeaseID(randomID()), term: newLeaseTerm(ttl, c.replicas.renewalsPerTTL)}
+	lease.renewed = make(chan struct{}, 1)
 	request := &pb.LeaseGrantRequest{Lease: proto.Uint64(uint64(lease.id)), TtlMillis: millis(ttl)}
 	mayExist := false
 	call := rpc{method: pb.Lease_Grant_FullMethodName, request: request, reply: new(pb.LeaseGrantReply)}
 	call.failed = func(f *failure) { mayExist = mayExist || f.mayHaveEffect() }
-	// The time counts from the request. So a slow grant is repeated, which renews the lease.
-	for grants := 0; grants < grantsMax && time.Until(lease.term.heldUntil) < ttl/2; grants++ {
-		lease.term.renew(time.Now())
-		if err := c.replicas.call(ctx, call); err != nil {
-			if mayExist || grants > 0 {
-				c.leases.abandon(lease.id)
-			}
-			return nil, err
+	sent := time.Now()
+	if err := c.replicas.call(ctx, call); err != nil {
+		if mayExist {
+			c.leases.abandon(lease.id)
 		}
+		return nil, err
 	}
-	if err := c.leases.keep(lease); err != nil {
+	// The time counts from the request. So a grant that has waited is first renewed, which never waits in a queue.
+	now := time.Now()
+	isLate := now.Sub(sent) >= ttl/time.Duration(c.replicas.lateGrantDivisor)
+	if lease.term.renew(sent); isLate {
+		lease.term.heldUntil, lease.term.due = now.Add(ttl), now
+	}
+	err := c.leases.keep(lease)
+	if err == nil && isLate {
+		err = lease.awaitRenewal(ctx)
+	}
+	if err != nil {
 		return nil, err
 	}
 	return lease, nil
+}
+
+// awaitRenewal also returns nil if the lease is lost first.
+func (l *Lease) awaitRenewal(ctx context.Context) error {
+	select {
+	case <-l.renewed:
+		return nil
+	case <-l.Lost():
+		return l.keeper.replicas.life.err()
+	case <-ctx.Done():
+		l.keeper.release(l)
+		l.keeper.abandon(l.id)
+		return l.keeper.replicas.gaveUp(ctx, nil)
+	}
 }
 
 // ID returns the ID for [WithLease], [Writes.Claim] and [Writes.RequireLease].

@@ -35,8 +35,10 @@ type config struct {
 	campaignPause  time.Duration // A candidate then tries again, in case no change of the key is reported.
 	revokeGrace    time.Duration // It is how long Close waits for the revocations in the background.
 	renewalsPerTTL int
-	allowStale     bool
-	log            *slog.Logger
+	// A grant is late if it takes this part of the time to live.
+	lateGrantDivisor int
+	allowStale       bool
+	log              *slog.Logger
 }
 
 // WithAddresses names replicas of the store, each as HOST:PORT. The client learns the other members from them.
@@ -84,7 +86,7 @@ func configure(options []Option) (config, error) {
 	c := config{
 		name: "go", timeout: usualTimeout, firstAttempt: 3 * time.Second, outcomeGrace: time.Second,
 		firstSilence: silenceMin, membersPause: 2 * time.Second, renewalsPerTTL: 4,
-		campaignPause: time.Second, revokeGrace: time.Second,
+		campaignPause: time.Second, revokeGrace: time.Second, lateGrantDivisor: 2,
 	}
 	for _, apply := range options {
 		apply(&c)

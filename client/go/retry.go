@@ -11,12 +11,14 @@ import (
 func (r *replicas) call(ctx context.Context, call rpc) error {
 	ctx, cancel := context.WithTimeout(ctx, r.timeout)
 	defer cancel()
-	limit, pauses := r.firstAttempt, backoff{10 * time.Millisecond, 500 * time.Millisecond}
+	deadline, _ := ctx.Deadline()
+	pace := pacing{method: call.method, total: time.Until(deadline), limit: r.firstAttempt}
+	pauses := backoff{10 * time.Millisecond, 500 * time.Millisecond}
 	var last *failure
 	var astray detours
 	for r.life.interruption(ctx) == nil {
 		address, began := r.current(), time.Now()
-		err := r.attempt(ctx, address, limit, call)
+		err := r.attempt(ctx, address, pace.limit, call)
 		if err == nil {
 			r.meetMembers(ctx, address)
 			return nil
@@ -40,22 +42,17 @@ func (r *replicas) call(ctx context.Context, call rpc) error {
 		if last == nil || ctx.Err() == nil { // An attempt that the deadline has cut short would hide the cause.
 			last = failed
 		}
-		limit = nextLimit(limit, time.Since(began), failed)
+		pace.failed(failed, time.Since(began))
 		pause := pauses.next()
 		if failed.leader == "" {
 			pause = max(pause, failed.pause)
 		}
+		if pace.isTooLate(time.Until(deadline) - pause) {
+			return r.unavailable(last, context.DeadlineExceeded)
+		}
 		r.life.sleep(ctx, pause)
 	}
 	return r.gaveUp(ctx, last)
-}
-
-// nextLimit gives a slow store more time for the next attempt.
-func nextLimit(limit, taken time.Duration, failed *failure) time.Duration {
-	if failed.reason == "REPLICA_BEHIND" {
-		return max(limit, 4*taken) // A replica that lags gives up after half of the attempt's time.
-	}
-	return max(limit, 2*taken)
 }
 
 // gaveUp returns the error of an interrupted call. Its last failure may be nil.

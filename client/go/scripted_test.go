@@ -16,6 +16,7 @@ import (
 	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/encoding/prototext"
 	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/types/known/durationpb"
 
 	"example.com/ordinal"
 	pb "example.com/ordinal/internal/storepb"
@@ -24,6 +25,8 @@ import (
 const (
 	lost = "LOST" // The call or stream breaks.
 	hung = "HUNG" // The commit gets no answer, or the stream falls silent.
+	// The store is overloaded, and asks for a pause that leaves almost none of the client's timeout.
+	overloadedForLong = "OVERLOADED_FOR_LONG"
 )
 
 // A scripted replica shows the failures that a real one seldom shows.
@@ -42,6 +45,7 @@ type scripted struct {
 	sessions   uint64
 	commits    []*pb.Transaction
 	headers    []metadata.MD
+	timeouts   []time.Duration // Each attempt of a commit had this much time left.
 	subscribed []*pb.SubscribeRequest
 }
 
@@ -93,6 +97,8 @@ func (s *scripted) Commit(ctx context.Context, request *pb.CommitRequest) (*pb.C
 	reply, reason := &pb.CommitReply{Committed: &pb.Committed{Order: proto.Uint64(7)}}, ""
 	s.locked(func() {
 		s.commits, s.headers = append(s.commits, request.Transaction), append(s.headers, headers)
+		deadline, _ := ctx.Deadline()
+		s.timeouts = append(s.timeouts, time.Until(deadline))
 		reason, reply.History = pop(&s.failures), proto.Uint64(s.history)
 	})
 	switch reason {
@@ -148,6 +154,10 @@ func errorFor(reason string) error {
 	if reason == lost {
 		return status.Error(codes.Unavailable, "scripted")
 	}
+	var pause time.Duration
+	if reason == overloadedForLong {
+		reason, pause = "OVERLOADED", patience-10*time.Millisecond
+	}
 	code, ok := map[string]codes.Code{
 		"NOT_LEADER": codes.Unavailable, "CONFLICT": codes.Aborted, "EXPIRED": codes.Unauthenticated,
 		"OVERLOADED": codes.ResourceExhausted, "STORE_FULL": codes.ResourceExhausted, "MALFORMED": codes.InvalidArgument,
@@ -158,7 +168,7 @@ func errorFor(reason string) error {
 	}
 	failed := must(status.New(code, "scripted").WithDetails(&errdetails.ErrorInfo{Reason: reason, Domain: "ordinal.dev"}))
 	if code == codes.ResourceExhausted {
-		failed = must(failed.WithDetails(new(errdetails.RetryInfo)))
+		failed = must(failed.WithDetails(&errdetails.RetryInfo{RetryDelay: durationpb.New(pause)}))
 	}
 	return failed.Err()
 }

@@ -100,9 +100,10 @@ class Stage(AbstractContextManager["Stage"]):
         self.on_write: Callable[[Message], str] = lambda transaction: ""
         self.on_read: Callable[[], list[str]] | None = None
         self.on_keep_alive: Callable[[Sequence[int]], tuple[Sequence[int], str]] = lambda leases: ([], "")
-        self.on_grant: Callable[[], str] = lambda: ""
         self.on_revoke: Callable[[], str] = lambda: "HUNG"
         self.revoked: list[int] = []
+        # Each attempt of a commit had this much time left.
+        self.timeouts: list[float] = []
         # Subscribers get these after the first reply.
         self.records: list[dict[str, object]] = []
         unary, streaming = grpc.unary_unary_rpc_method_handler, grpc.stream_stream_rpc_method_handler
@@ -138,6 +139,7 @@ class Stage(AbstractContextManager["Stage"]):
         return text_format.Parse(self.on_status(), message("StatusReply"))
 
     def _commit(self, request: Message, context: Any) -> Message:
+        self.timeouts.append(context.time_remaining())
         fail(context, self.on_write(request.transaction))
         return message("CommitReply", committed={"order": 7})
 
@@ -167,7 +169,6 @@ class Stage(AbstractContextManager["Stage"]):
             yield reply
 
     def _grant(self, request: Message, context: Any) -> Message:
-        fail(context, self.on_grant())
         return message("LeaseGrantReply")
 
     def _revoke(self, request: Message, context: Any) -> Message:

@@ -4,7 +4,6 @@ import asyncio
 import gc
 import os
 import threading
-import time
 import weakref
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -17,16 +16,17 @@ from test_background_conformance import describe
 from ordinal.store import (
     AsyncClient,
     Client,
-    DeniedError,
     LeaseLostError,
     RefusedError,
     StoreError,
     Transaction,
+    UnavailableError,
     _elections,
     _keeper,
     _renewals,
     _replicas,
 )
+from ordinal.store._pacing import Pacing
 from ordinal.store._runtime import Threads
 from ordinal.store._wire import Message
 
@@ -119,17 +119,63 @@ async def test_closing_a_client_lets_it_revoke_a_lost_lease(
 
 @both_clients
 @on_a_loop
-async def test_a_slow_grant_whose_repetition_is_denied_is_revoked(kind: Any, replica: Stage) -> None:
-    def grant_slowly() -> str:
-        replica.on_grant = lambda: "DENIED"
-        time.sleep(0.01)
-        return ""
+async def test_each_overload_gives_the_next_attempt_more_time(kind: Any, replica: Stage) -> None:
+    replies = ["OVERLOADED", "OVERLOADED", ""]
+    replica.on_write = lambda _: replies.pop(0)
+    client = kind(replica.address, timeout=HOUR)
+    await done(client.delete("k"))
+    await done(client.close())
+    assert replica.timeouts[2] > 2 * PATIENCE
 
-    replica.on_grant, replica.on_revoke = grant_slowly, lambda: ""
+
+@both_clients
+@on_a_loop
+async def test_an_overloaded_commit_is_not_sent_again_too_late_for_an_outcome(
+    kind: Any, replica: Stage, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("ordinal.store._pacing.RESERVE_SECONDS_MIN", 1)
+    monkeypatch.setattr(_replicas, "pauses", lambda *_: iter([PATIENCE - 0.9]))
+    replica.on_write = lambda _: "OVERLOADED"
     async with connected(kind, replica.address) as client:
-        with pytest.raises(DeniedError):
-            await done(client.lease(0.01))
-        await eventually(lambda: replica.revoked)
+        with pytest.raises(UnavailableError) as raised:
+            await done(client.delete("k"))
+    assert (raised.type, raised.value.reason, len(replica.timeouts)) == (UnavailableError, "OVERLOADED", 1)
+
+
+@pytest.mark.parametrize(
+    ("method", "reasons", "taken", "left", "is_too_late"),
+    [
+        ("Store/Commit", ["NOT_LEADER", "OVERLOADED"], 2, 3, True),
+        ("Store/Commit", ["OVERLOADED"], 2, 5, False),
+        ("Store/Commit", ["OVERLOADED"], 12, 16, False),
+        ("Store/Commit", ["UNDETERMINED", "OVERLOADED"], 2, 1, False),
+        ("Store/Commit", ["OVERLOADED", "NOT_LEADER"], 2, 1, False),
+        ("Lease/Grant", ["OVERLOADED"], 2, 1, False),
+    ],
+)
+def test_only_a_commit_without_a_doubt_gives_up_after_an_overload(
+    method: str, reasons: list[str], taken: float, left: float, is_too_late: bool
+) -> None:
+    pace = Pacing(method, total=30, limit=3)
+    for reason in reasons:
+        pace.failed(reason, taken)
+    assert pace.is_too_late(left) == is_too_late
+
+
+@on_a_loop
+async def test_a_late_grant_that_is_cancelled_is_revoked(replica: Stage, monkeypatch: pytest.MonkeyPatch) -> None:
+    def hang(leases: Sequence[int]) -> tuple[Sequence[int], str]:
+        asked.extend(leases)
+        return [], "HUNG"
+
+    asked = list[int]()
+    monkeypatch.setattr(_keeper, "LATE_GRANT_SHARE", 0)
+    replica.on_keep_alive, replica.on_revoke = hang, lambda: ""
+    async with connected(AsyncClient, replica.address) as client:
+        granting = asyncio.create_task(done(client.lease(HOUR)))
+        await eventually(lambda: asked)
+        granting.cancel()
+        await eventually(lambda: replica.revoked == asked[:1])
 
 
 async def cancel_background_tasks() -> None:

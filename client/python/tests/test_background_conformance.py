@@ -9,7 +9,7 @@ import pytest
 from stage import HOUR, PATIENCE, Stage, both_clients, connected, done, eventually, on_a_loop
 from test_conformance import Json, cases
 
-from ordinal.store import LeaseLostError, Task, _renewals, _replicas, _silence
+from ordinal.store import LeaseLostError, Task, _keeper, _renewals, _replicas, _silence
 from ordinal.store._placing import link
 from ordinal.store._wire import Message
 
@@ -60,6 +60,24 @@ async def test_leases_conform(kind: Any, case: Json, monkeypatch: pytest.MonkeyP
             await eventually(lambda: not unrenewed)
             assert all(each.is_held for each in leases)
             assert requests <= case.get("requestsMax", requests)
+
+
+@both_clients
+@cases("grants.json")
+@on_a_loop
+async def test_grants_conform(kind: Any, case: Json, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(_keeper, "LATE_GRANT_SHARE", 0)
+    replies = list(case["replies"])
+
+    def judge(ids: Sequence[int]) -> tuple[Sequence[int], str]:
+        reason = replies.pop(0)
+        return (ids, "") if reason == "ENDED" else ([], reason)
+
+    with Stage() as replica:
+        replica.on_keep_alive, replica.on_revoke = judge, lambda: ""
+        async with connected(kind, replica.address) as client:
+            lease = await done(client.lease(HOUR))
+            assert (replies, lease.is_held) == ([], case["verdict"] == "held")
 
 
 @both_clients

@@ -15,7 +15,8 @@ from ._sessions import random_id
 from ._values import millis
 from ._wire import message
 
-GRANTS_MAX = 3
+# A grant is late if it takes this part of the time to live.
+LATE_GRANT_SHARE = 0.5
 RENEWAL_SECONDS_MAX = 24.0
 # Further leases are left to expire.
 ABANDONED_MAX = 1024
@@ -42,30 +43,46 @@ class Keeper:
     async def grant(self, ttl: float) -> Term:
         ttl_millis, term = millis(ttl), Term(random_id(), ttl, self._replicas.runtime.flag())
         request = message("LeaseGrantRequest", lease=term.id, ttl_millis=ttl_millis)
-        deadline = time.monotonic() + self._replicas.timeout
         failures: list[Failure] = []
-        is_granted = False
         self._replicas.begin_use()
+        sent = time.monotonic()
         try:
-            # The time counts from the request. So a slow grant is repeated, which renews the lease.
-            for _ in range(GRANTS_MAX):
-                term.renew(time.monotonic())
-                await self._replicas.call("Lease/Grant", request, deadline, failures)
-                is_granted = True
-                if term.held_until - time.monotonic() >= ttl / 2:
-                    break
+            await self._replicas.call("Lease/Grant", request, failures=failures)
         except BaseException as error:
-            may_exist = is_granted or any(each.reason not in WITHOUT_EFFECT for each in failures)
-            if may_exist or not isinstance(error, Exception):
+            if any(each.reason not in WITHOUT_EFFECT for each in failures) or not isinstance(error, Exception):
                 self._abandon(term)
             raise
+        term.renew(sent)
+        # The time counts from the request. So a grant that has waited is first renewed, which never waits in a queue.
+        if (now := time.monotonic()) - sent >= LATE_GRANT_SHARE * ttl:
+            term.held_until, term.due = now + ttl, now
+            await self._keep_until_renewed(term)
+        else:
+            self._keep(term)
+        return term
+
+    async def _keep_until_renewed(self, term: Term) -> None:
+        """It also returns if the lease is lost first."""
+        term.renewed = settled = self._replicas.runtime.flag()
+        term.dependants.add(settled)
+        try:
+            self._keep(term)
+            await self._replicas.runtime.wait(settled, None)
+        except BaseException:
+            with self._lock:
+                self._drop(term)
+            self._abandon(term)
+            raise
+        finally:
+            term.dependants.discard(settled)
+
+    def _keep(self, term: Term) -> None:
         with self._lock:
             self._terms.add(term)
             if self._replicas.closed.is_set():
                 self._drop(term)
         self._renewing.run_within(term.due - time.monotonic())
         self._expiring.run_within(term.held_until - time.monotonic())
-        return term
 
     def is_held(self, term: Term) -> bool:
         with self._lock:
@@ -155,6 +172,8 @@ class Keeper:
                     term.held_until = now
                 if self._check(term, now):
                     term.renew(sent)
+                    if term.renewed:
+                        term.renewed.set()
 
     def _take_denial(self, terms: list[Term], error: StoreError) -> None:
         with self._lock:

@@ -22,6 +22,8 @@ class Term:
         self.ttl = ttl
         self.lost = lost
         self.dependants: set[Flag] = set()
+        # A late grant waits for it.
+        self.renewed: Flag | None = None
         self.pause = max(ttl / RENEWALS_A_TTL, PAUSE_SECONDS_MIN)
         self.held_until = self.due = 0.0
         # The store denies a whole request for one lease in it. So each denial halves the requests that may have it.

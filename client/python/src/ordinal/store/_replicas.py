@@ -16,6 +16,7 @@ from ._errors import DeniedError, Failure, StoreError, UnavailableError
 from ._forks import note_closed, note_connected, refuse_inherited
 from ._identity import Detours, StoreIdentity
 from ._leader_check import FOR_THE_LEADER, LeaderCheck
+from ._pacing import Pacing
 from ._runtime import Headers, Requests, Runtime, Stream
 from ._security import Tls, credentials, is_loopback
 from ._store_header import CheckedStream, StoreHeader
@@ -123,25 +124,25 @@ class Replicas:
         self.begin_use()
         deadline = deadline or time.monotonic() + self.timeout
         failures = [] if failures is None else failures
-        limit, backoff, detours = FIRST_ATTEMPT_SECONDS, pauses(0.01, 0.5), Detours()
+        pace = Pacing(method, deadline - time.monotonic(), FIRST_ATTEMPT_SECONDS)
+        backoff, detours = pauses(0.01, 0.5), Detours()
         while True:
             address, began = self.current, time.monotonic()
             try:
-                reply = await self._attempt(address, method, request, min(limit, deadline - began), generation)
+                reply = await self._attempt(address, method, request, min(pace.limit, deadline - began), generation)
             except grpc.RpcError as error:
                 failure = Failure(error)
             else:
-                await self._meet_members(address, min(limit, deadline - time.monotonic()))
+                await self._meet_members(address, min(pace.limit, deadline - time.monotonic()))
                 return reply
             failures.append(failure)
             self.recover(address, failure, failures[-2] if len(failures) > 1 else None)
             detours.redirected(failure.leader)
             if failure.reason == "WRONG_STORE" and detours.are_endless(address, len(self._known), time.monotonic()):
                 raise UnavailableError(f"the leader cannot be reached: {failure.text}", failure.reason)
-            # A replica that lags gives up after half of the attempt's time.
-            limit = max(limit, (4 if failure.reason == "REPLICA_BEHIND" else 2) * (time.monotonic() - began))
+            pace.failed(failure.reason, time.monotonic() - began)
             pause = max(next(backoff), 0 if failure.leader else failure.pause_seconds)
-            if time.monotonic() + pause >= deadline:
+            if pace.is_too_late(deadline - time.monotonic() - pause):
                 raise self.unavailable(failure.text, failure.reason)
             await self.runtime.wait(self.closed, pause)
 

@@ -39,6 +39,10 @@ class BackgroundConformanceTest {
     return cases("leases.json");
   }
 
+  static Stream<Named<JsonNode>> grants() {
+    return cases("grants.json");
+  }
+
   static Stream<Named<JsonNode>> members() {
     return cases("members.json");
   }
@@ -79,6 +83,26 @@ class BackgroundConformanceTest {
       assertThat(kept).allMatch(Lease::isHeld);
       assertThat(renewals.requests)
           .hasValueLessThanOrEqualTo(sample.path("requestsMax").asInt(Integer.MAX_VALUE));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("grants")
+  void grantsConform(JsonNode sample) throws Exception {
+    SkippingTransport time = new SkippingTransport();
+    Duration ttl = Duration.ofMinutes(4);
+    Queue<String> replies = new ConcurrentLinkedQueue<>(texts(sample, "replies"));
+    try (Stage replica = new Stage();
+        OrdinalClient client = Patient.builder(List.of(replica.address())).build(time)) {
+      replica.onGrant =
+          id -> {
+            time.skip(replica.ended == id ? Duration.ZERO : ttl.dividedBy(2));
+            replica.ended = id;
+          };
+      replica.onKeepAlive = _ -> requireNonNullElse(replies.poll(), "");
+      Lease lease = client.lease(ttl);
+      assertThat(replies).isEmpty();
+      assertThat(lease.isHeld()).isEqualTo(sample.path("verdict").asString().equals("held"));
     }
   }
 

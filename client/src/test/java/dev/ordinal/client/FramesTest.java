@@ -88,6 +88,48 @@ class FramesTest {
   }
 
   @Test
+  void noMoreThanEightMebibytesAreUnanswered() {
+    SkippingTransport stopped = SkippingTransport.stopped();
+    try (OrdinalClient bulk = Patient.builder(List.of(store.address())).build(stopped)) {
+      store.follow(Script.always(Script.silence()));
+      var outcomes =
+          IntStream.range(0, 12).mapToObj(i -> bulk.commitAsync(put("k" + i, 1 << 20))).toList();
+      await().atMost(Patient.TIMEOUT).until(() -> store.received().size() >= 8);
+      assertThat(bulk.figures().transactionsSent()).isEqualTo(8);
+      store.follow(Script.answerAll());
+      stopped.skip(Replicas.ATTEMPT_TIMEOUT_MAX);
+      join(outcomes);
+    }
+  }
+
+  /** Each answer takes a second, so the margin is 2.5 s of the timeout of 10 s. */
+  @Test
+  void aFrameTellsTheTimeLeftAndNoneIsSentTooLateForAnOutcome() {
+    SkippingTransport stopped = SkippingTransport.stopped();
+    CompletableFuture<Void> submitted = new CompletableFuture<>();
+    store.grantAtStart(1);
+    try (OrdinalClient late =
+        Patient.builder(List.of(store.address()))
+            .commitTimeout(Duration.ofSeconds(10))
+            .build(stopped)) {
+      late.commit(put("first", 1)).orThrow();
+      store.follow((_, _) -> {
+        submitted.join();
+        return stopped.lasting(Duration.ofSeconds(1), Script.answer());
+      });
+      var outcomes =
+          IntStream.range(0, 12).mapToObj(i -> late.commitAsync(put("k" + i, 1))).toList();
+      submitted.complete(null);
+      join(outcomes.subList(0, 8));
+      assertThat(outcomes.subList(8, 12))
+          .allMatch(each -> each.join() instanceof Outcome.NotAccepted);
+    }
+    assertThat(store.frames())
+        .extracting(CommitFrame::getTimeoutMillis)
+        .containsExactly(10_000, 10_000, 9_000, 8_000, 7_000, 6_000, 5_000, 4_000, 3_000);
+  }
+
+  @Test
   void noMoreThanTheCreditIsSentBeforeAReply() {
     store.grantAtStart(3);
     client.commit(put("first", 1)).orThrow();

@@ -39,6 +39,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /** A replica for the conformance cases of work in the background. Its functions answer. */
@@ -71,6 +72,8 @@ final class Stage implements AutoCloseable {
   volatile Function<Transaction, String> onWrite = _ -> "";
 
   volatile Function<List<Long>, String> onKeepAlive = _ -> "";
+
+  volatile LongConsumer onGrant = _ -> {};
 
   /** Revocations get no answer. */
   final List<Long> revoked = new CopyOnWriteArrayList<>();
@@ -188,6 +191,7 @@ final class Stage implements AutoCloseable {
   private final class Leases extends LeaseGrpc.LeaseImplBase {
     @Override
     public void grant(LeaseGrantRequest request, StreamObserver<LeaseGrantReply> replies) {
+      onGrant.accept(request.getLease());
       answer(replies, LeaseGrantReply.getDefaultInstance());
     }
 

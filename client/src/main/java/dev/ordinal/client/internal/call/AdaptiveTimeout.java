@@ -36,6 +36,11 @@ public final class AdaptiveTimeout {
     slowest.note(nowNanos - sinceNanos, nowNanos);
   }
 
+  /** The leader was overloaded. It refuses early if an attempt is too short for its queue. */
+  public void refused(long nowNanos) {
+    failed(at(nowNanos).toNanos());
+  }
+
   /** An attempt has waited this long in vain. Attempts that fail together count once. */
   public void failed(long waitedNanos) {
     inVainNanos = Math.max(inVainNanos, waitedNanos);

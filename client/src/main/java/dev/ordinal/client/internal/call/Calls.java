@@ -219,6 +219,9 @@ public final class Calls {
       // A replica that lags gives up after half of the attempt's time.
       int share = failure.remedy() == Failure.Remedy.ASK_WHO_IS_AHEAD ? 2 : 1;
       patience.failed(share * (loop.nanoTime() - askedNanos));
+      if (route == Route.LEADER && failure.cause().kind() == OrdinalException.Kind.OVERLOADED) {
+        patience.refused(askedNanos);
+      }
       Failure reported = mostInformative(failure);
       OrdinalException cause = reported.cause();
       replicas.failed(reported);

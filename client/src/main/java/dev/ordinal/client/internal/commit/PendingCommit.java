@@ -5,11 +5,14 @@ import dev.ordinal.client.Outcome;
 import dev.ordinal.client.internal.wire.EncodedTransaction;
 import dev.ordinal.proto.store.v1.Evaluated;
 import dev.ordinal.proto.store.v1.ReadReply;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A transaction that awaits its outcome. Confined to the event loop once submitted. */
 public final class PendingCommit {
+  private static final int DOUBLINGS_MAX = 3;
+
   private final ByteString encoded;
   private final boolean usesSession;
   private final boolean restsOnPrevious;
@@ -25,6 +28,7 @@ public final class PendingCommit {
   private int copiesSent;
   private long lastCopy;
   private long sentNanos;
+  private int overloads;
   private int copiesUnanswered;
   private boolean mayHaveHappened;
   private boolean done;
@@ -165,6 +169,18 @@ public final class PendingCommit {
     lastCopy = number;
     copiesSent++;
     copiesUnanswered++;
+  }
+
+  void overloaded() {
+    overloads++;
+  }
+
+  /**
+   * The time for its next unary call. That doubles with each overload, because the leader refuses
+   * early if a call is too short for its queue.
+   */
+  Duration attemptTimeout(Duration usual) {
+    return usual.multipliedBy(1L << Math.min(overloads, DOUBLINGS_MAX));
   }
 
   /** When its last copy was sent. */

@@ -64,7 +64,8 @@ final class UnaryPath implements CommitPath {
     Duration timeout = patience.at(loop.nanoTime());
     for (PendingCommit commit : batch) {
       ClientCall<CommitRequest, CommitReply> call =
-          channel.newCall(StoreGrpc.getCommitMethod(), loop.deadline(timeout));
+          channel.newCall(
+              StoreGrpc.getCommitMethod(), loop.deadline(commit.attemptTimeout(timeout)));
       commit.sent(0, loop.nanoTime());
       unanswered.put(commit, call);
       Runnable leave = () -> call.cancel("another replica leads", null);
@@ -131,6 +132,8 @@ final class UnaryPath implements CommitPath {
           patience.answered(sentNanos, loop.nanoTime());
         } else if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
           patience.failed(loop.nanoTime() - sentNanos);
+        } else if (answer instanceof CommitAnswer.Overloaded) {
+          commit.overloaded();
         }
         answer(commit, answer);
       });

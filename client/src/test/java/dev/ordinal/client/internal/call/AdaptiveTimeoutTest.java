@@ -19,6 +19,13 @@ class AdaptiveTimeoutTest {
   }
 
   @Test
+  void itDoublesWhenAnOverloadedLeaderRefusesAtOnce() {
+    timeout.refused(0);
+    timeout.refused(0);
+    assertThat(timeout.at(0)).isEqualTo(ofSeconds(12));
+  }
+
+  @Test
   void aFastAnswerAfterAFailoverRestoresIt() {
     timeout.failed(nanos(3));
     timeout.answered(nanos(3), nanos(4));
