@@ -1,12 +1,16 @@
 package dev.ordinal.chaos.system;
 
+import dev.ordinal.chaos.isolation.IsolationRun;
 import dev.ordinal.simulation.SeedOptions;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.Failures;
 import dev.ordinal.terminal.Verb;
+import java.util.List;
+import java.util.stream.LongStream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** The verb {@code sim system}: simulates whole systems, or replays one seed. */
 @Command(
@@ -26,6 +30,11 @@ public final class SystemMain extends Verb {
 
   @Mixin private SeedOptions seeds = new SeedOptions(500);
 
+  @Option(
+      names = "--greedy",
+      description = "Simulate greedy clients instead, and check how long a light one waits.")
+  private boolean greedy;
+
   private SystemMain() {}
 
   public static void main(String[] args) {
@@ -39,7 +48,24 @@ public final class SystemMain extends Verb {
   @Override
   public Integer call() {
     Long seed = seeds.replayed();
+    if (greedy) {
+      return seed == null ? sweepGreedy() : show(IsolationRun.of(seed, out()::println));
+    }
     return seed == null ? sweep() : replay(seed);
+  }
+
+  private int sweepGreedy() {
+    List<Integer> exits =
+        LongStream.range(0, seeds.count())
+            .parallel()
+            .mapToObj(index -> show(IsolationRun.of(seeds.first() + index, null)))
+            .toList();
+    return exits.contains(WRONG) ? WRONG : 0;
+  }
+
+  private int show(IsolationRun run) {
+    out().println(run.text());
+    return run.wrong().isEmpty() ? 0 : WRONG;
   }
 
   private int sweep() {

@@ -29,6 +29,7 @@ class PlantedBugTest {
       strings = {
         "chaos/ageing/ageing.diff",
         "chaos/campaign/replicas.diff",
+        "chaos/isolation/isolation.diff",
         "chaos/system/conditions.diff",
         "chaos/system/journal.diff",
         "chaos/system/placer.diff",

@@ -18,6 +18,7 @@ public final class MutantLoader extends ClassLoader {
           "dev.ordinal.journal.",
           "dev.ordinal.placer.",
           "dev.ordinal.simulation.",
+          "dev.ordinal.server.backlog.",
           "dev.ordinal.server.pools.",
           "dev.ordinal.chaos.");
 

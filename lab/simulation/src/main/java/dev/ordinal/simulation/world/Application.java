@@ -22,11 +22,29 @@ public interface Application {
     return true;
   }
 
+  /** The moments that a disk needs for entries of this size, beyond its sync. */
+  default long writeTime(long bytes) {
+    return 0;
+  }
+
+  /** The size of a message for a member that catches up, in place of {@code usual}. */
+  default long catchUpBytesMax(long usual) {
+    return usual;
+  }
+
   /** What a {@link State} was at some slot; only the application knows what is in it. */
   interface Snapshot {}
 
   /** One state machine; by default one that remembers nothing. */
   interface State {
+    /** A slot with these proposals of this process was decided. */
+    default void decided(List<Long> tickets) {}
+
+    /** Begins to work on the next slot, and returns the moments until {@link #apply}. */
+    default long begin(LoggedEntry logged) {
+      return 0;
+    }
+
     /**
      * Applies the next slot; {@code tickets} names those who proposed its commands here, if this
      * process did. Answers a digest of the state, equal wherever the same slots were applied.

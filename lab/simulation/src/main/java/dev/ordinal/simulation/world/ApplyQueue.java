@@ -33,6 +33,7 @@ final class ApplyQueue {
   }
 
   void add(Action.Apply apply) {
+    machine.twin().decided(apply.logged(), apply.tickets());
     held.add(apply);
     release(reported);
   }
@@ -61,11 +62,14 @@ final class ApplyQueue {
   private void schedule() {
     if (!scheduled) {
       scheduled = true;
-      context.after(context.delay(chance, context.conditions().shell().applyMax()), this::run);
+      long work = machine.twin().begin(waiting.element().logged());
+      long delay = context.delay(chance, context.conditions().shell().applyMax());
+      context.after(delay + work, () -> run(work > 0));
     }
   }
 
-  private void run() {
+  /** A slot that has taken time is applied alone. */
+  private void run(boolean tookTime) {
     if (machine.isStateHung()) {
       return;
     }
@@ -76,7 +80,7 @@ final class ApplyQueue {
       }
       return;
     }
-    int count = chance.between(1, waiting.size());
+    int count = tookTime ? 1 : chance.between(1, waiting.size());
     for (int i = 0; i < count; i++) {
       if (machine.endsBeforeStep()) {
         return;

@@ -6,6 +6,7 @@ import dev.ordinal.consensus.core.ReplicaView;
 import dev.ordinal.consensus.entry.Payload;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,6 +72,30 @@ public final class Gateway {
       clients.countBegun();
       clients.propose(asker, machine, new Event.Proposed(ticket, List.of(command)));
     }
+  }
+
+  /** A ticket for a proposal that its caller builds. */
+  public long nextTicket() {
+    return clients.nextTicket();
+  }
+
+  /** Hands {@code proposed} to the process at {@code node}, which must be running. */
+  public void propose(int node, Event.Proposed proposed, Asker asker) {
+    clients.propose(asker, machine(node), proposed);
+  }
+
+  /** What the process at {@code node} believes. It must be running. */
+  public ReplicaView view(int node) {
+    return Objects.requireNonNull(machine(node).view());
+  }
+
+  /** Gives {@link Event.Applying} to the process at {@code node}. */
+  public void noteApplying(int node) {
+    machine(node).post(new Event.Applying());
+  }
+
+  private Machine machine(int node) {
+    return Objects.requireNonNull(clients.machine(node));
   }
 
   /** Asks the process at {@code node} for a linearizable read, as {@link #propose} does. */

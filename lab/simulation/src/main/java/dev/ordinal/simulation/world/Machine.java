@@ -319,7 +319,7 @@ final class Machine {
     long bytesMax =
         context.conditions().lasting().lasting()
             ? DriverSettings.DEFAULT.catchUpBytesMax()
-            : CATCH_UP_BYTES_MAX;
+            : context.application().catchUpBytesMax(CATCH_UP_BYTES_MAX);
     try {
       entries = disk.read(request.from(), request.through(), bytesMax);
     } catch (LogFailure damage) {

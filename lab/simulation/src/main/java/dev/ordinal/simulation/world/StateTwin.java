@@ -72,6 +72,16 @@ final class StateTwin implements Applier {
   }
 
   @Override
+  public void decided(LoggedEntry logged, List<Long> tickets) {
+    application.decided(tickets);
+  }
+
+  /** See {@link Application.State#begin}. */
+  long begin(LoggedEntry logged) {
+    return application.begin(logged);
+  }
+
+  @Override
   public void apply(LoggedEntry logged, List<Long> tickets) {
     EntryHash hash = logged.hash();
     long applied = application.apply(logged, tickets);

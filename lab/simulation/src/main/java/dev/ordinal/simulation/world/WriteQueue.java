@@ -91,12 +91,20 @@ final class WriteQueue {
   private void startNext() {
     int started = epoch;
     context.after(
-        syncTime(),
+        syncTime() + context.application().writeTime(bytesOfNextWrite()),
         () -> {
           if (started == epoch) {
             complete();
           }
         });
+  }
+
+  private long bytesOfNextWrite() {
+    long bytes = 0;
+    for (LogChange change : waiting.element().changes()) {
+      bytes += change instanceof LogChange.Append(var logged) ? logged.entry().plainLength() : 0;
+    }
+    return bytes;
   }
 
   private long syncTime() {
