@@ -117,7 +117,6 @@
 
     <!-- The libraries that only `webhook` needs. The packages have them in a folder that no other program has on its class path. -->
     <kubernetes.groups>io.fabric8,tools.jackson.dataformat</kubernetes.groups>
-    <kubernetes.artifacts>netty-tcnative-classes,netty-tcnative-boringssl-static</kubernetes.artifacts>
 
     <!-- Most test JVMs end before the optimising compiler has paid for itself. Modules with long computations choose level 4. -->
     <integration.jit>1</integration.jit>

@@ -46,7 +46,7 @@
             <configuration>
               <outputDirectory>${project.build.directory}/ordinal/lib</outputDirectory>
               <includeScope>runtime</includeScope>
-              <excludeArtifactIds>${bench.artifacts},${lab.artifacts},${kubernetes.artifacts}</excludeArtifactIds>
+              <excludeArtifactIds>${bench.artifacts},${lab.artifacts}</excludeArtifactIds>
               <excludeGroupIds>${kubernetes.groups}</excludeGroupIds>
             </configuration>
           </execution>
@@ -86,18 +86,6 @@
               <includeGroupIds>${kubernetes.groups}</includeGroupIds>
             </configuration>
           </execution>
-          <execution>
-            <id>kubernetes-tls</id>
-            <phase>package</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/ordinal/kubernetes</outputDirectory>
-              <includeScope>runtime</includeScope>
-              <includeArtifactIds>${kubernetes.artifacts}</includeArtifactIds>
-            </configuration>
-          </execution>
           <!-- RocksDB would unpack its library at every start, and each process that was killed would leave a copy. -->
           <execution>
             <id>native</id>
@@ -109,6 +97,22 @@
               <outputDirectory>${project.build.directory}/ordinal/native</outputDirectory>
               <includeArtifactIds>rocksdbjni</includeArtifactIds>
               <includes>librocksdbjni-linux64.so,librocksdbjni-linux-aarch64.so</includes>
+            </configuration>
+          </execution>
+          <!-- So would Netty, whose BoringSSL could then not be loaded where the temporary folder forbids programs. -->
+          <execution>
+            <id>native-tls</id>
+            <phase>package</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/ordinal/native</outputDirectory>
+              <includeArtifactIds>netty-tcnative-boringssl-static</includeArtifactIds>
+              <includes>**/*.so</includes>
+              <fileMappers>
+                <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
+              </fileMappers>
             </configuration>
           </execution>
           <!-- So would LZ4. Its library has one name on all systems, so only this system's is unpacked. -->

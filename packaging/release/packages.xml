@@ -8,7 +8,7 @@
   <property name="name" value="ordinal-${package.version}"/>
   <property name="product" location="${basedir}/target/product"/>
 
-  <!-- An archive has the runtime of the system that builds it, so it needs that system's RocksDB and LZ4. -->
+  <!-- An archive has the runtime of the system that builds it, so it needs that system's RocksDB, LZ4 and BoringSSL. -->
   <condition property="on.mac"><os family="mac"/></condition>
   <condition property="mac.processor" value="arm64" else="x86_64"><os arch="aarch64"/></condition>
   <condition property="linux.system" value="linux-aarch64" else="linux64"><os arch="aarch64"/></condition>
@@ -18,6 +18,8 @@
   <condition property="lz4.library" value="darwin/${os.arch}/liblz4-java.dylib" else="linux/${os.arch}/liblz4-java.so">
     <isset property="on.mac"/>
   </condition>
+  <condition property="tls.system" value="osx" else="linux"><isset property="on.mac"/></condition>
+  <condition property="tls.processor" value="aarch_64" else="x86_64"><os arch="aarch64"/></condition>
 
   <!-- The licences that every archive has, and the README of the calling module. -->
   <macrodef name="describe">
@@ -48,7 +50,7 @@
     <delete dir="${product}"/>
     <!-- In the path of a jar, Maven writes the dots of its group as slashes, and a dot of this expression matches both. -->
     <loadresource property="of.webhook">
-      <string value="/(${kubernetes.groups},${kubernetes.artifacts})/[^/]+/([^/]+/)?[^/]+\.jar"/>
+      <string value="/(${kubernetes.groups})/[^/]+/([^/]+/)?[^/]+\.jar"/>
       <filterchain>
         <replacestring from="," to="|"/>
       </filterchain>
@@ -82,6 +84,11 @@
     <unzip dest="${product}/native">
       <fileset dir="${product}/lib" includes="*lz4-java*.jar"/>
       <patternset includes="**/${lz4.library}"/>
+      <flattenmapper/>
+    </unzip>
+    <unzip dest="${product}/native">
+      <fileset dir="${product}/lib" includes="*tcnative*-${tls.system}-${tls.processor}.jar"/>
+      <patternset includes="META-INF/native/lib*"/>
       <flattenmapper/>
     </unzip>
     <zip destfile="${product}/lib/rocksdbjni.jar" modificationtime="${project.build.outputTimestamp}">

@@ -235,7 +235,9 @@ class EncryptionIT {
     TlsCredentials alice = new TlsCredentials(TlsSettings.of(certificate(ALICE, DAY)));
     try (HttpClient https = HttpClient.newBuilder().sslContext(alice.context()).build()) {
       URI encrypted = URI.create(metrics.toString().replace("http:", "https:"));
-      assertThat(get(https, encrypted).body()).contains("ordinal_commits_total");
+      assertThat(get(https, encrypted).body())
+          .contains("ordinal_commits_total")
+          .containsPattern("ordinal_tls_handshakes_total.result=.completed.,use=.peers.. [1-9]");
     }
   }
 

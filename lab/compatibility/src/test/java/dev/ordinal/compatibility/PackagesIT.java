@@ -190,6 +190,7 @@ class PackagesIT {
   void productionHasNothingOfTheLaboratory() throws Exception {
     assertThat(names(Archive.product()))
         .contains("/runtime/bin/java", "/lib/ordinal-cli", "/native/librocksdbjni")
+        .contains("/native/libnetty_tcnative")
         .containsPattern("/python/ordinal_client-\\S+\\.whl")
         .doesNotContain("chaos", "simulation", "testcontainers", "awaitility", "junit")
         .contains("config/launcher/jvm.sh", "config/jvm/replica.args")

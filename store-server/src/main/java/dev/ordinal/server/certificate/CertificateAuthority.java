@@ -1,5 +1,6 @@
 package dev.ordinal.server.certificate;
 
+import dev.ordinal.client.internal.tls.OwnAuthority;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
@@ -62,7 +63,7 @@ record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
   static CertificateAuthority create(Duration validity)
       throws IOException, GeneralSecurityException {
     KeyPair pair = keyPair();
-    X500Name name = name("Ordinal CA " + Long.toHexString(RANDOM.nextLong()));
+    X500Name name = name(OwnAuthority.NAME_PREFIX + Long.toHexString(RANDOM.nextLong()));
     var own = builder(name, name, pair.getPublic(), validity);
     var id = new JcaX509ExtensionUtils().createSubjectKeyIdentifier(pair.getPublic());
     own.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));

@@ -18,7 +18,6 @@ import dev.ordinal.server.etcd.watch.WatchService;
 import dev.ordinal.server.net.EventLoops;
 import dev.ordinal.server.net.HostPort;
 import dev.ordinal.server.net.Listener;
-import dev.ordinal.server.net.SharedPort;
 import dev.ordinal.server.outbound.Outbound;
 import dev.ordinal.server.rpc.auth.ConnectionQuota;
 import io.grpc.MethodDescriptor;
@@ -99,7 +98,6 @@ public final class EtcdPort implements AutoCloseable {
             setup.encryption,
             services(routes),
             builder -> {
-              new SharedPort(setup.encryption, Listener.Callers.ETCD, gateway).install(builder);
               outbound.guard(builder);
               builder
                   .addTransportFilter(new ConnectionQuota(backend.access()))
@@ -108,7 +106,8 @@ public final class EtcdPort implements AutoCloseable {
                   .keepAliveTimeout(PING_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             },
             EtcdGate.MESSAGE_BYTES_MAX),
-        setup.loops);
+        setup.loops,
+        gateway);
   }
 
   private static List<ServerServiceDefinition> services(List<JsonGateway.Route> routes) {

@@ -1,5 +1,6 @@
 package dev.ordinal.server.memory;
 
+import dev.ordinal.client.internal.tls.FirstByte;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -10,7 +11,6 @@ import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Stream;
-import io.netty.handler.ssl.SslHandler;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.CompletableFuture;
@@ -54,7 +54,7 @@ final class CountedChannel extends NioSocketChannel {
   private static final class Reporter extends ChannelInboundHandlerAdapter {
     private final Account account;
     private final CompletableFuture<?> evicted;
-    private boolean countsTls;
+    private boolean hasRead;
     private boolean countsCalls;
 
     Reporter(Account account, CompletableFuture<?> evicted) {
@@ -76,11 +76,11 @@ final class CountedChannel extends NioSocketChannel {
     /** gRPC adds its handler once it knows whether the caller uses TLS. */
     @Override
     public void channelRead(ChannelHandlerContext context, Object bytes) {
-      context.fireChannelRead(bytes);
-      if (!countsCalls && !countsTls && context.pipeline().get(SslHandler.class) != null) {
-        countsTls = true;
-        account.addConnection(Account.TLS_BYTES);
+      if (!hasRead && bytes instanceof ByteBuf first) {
+        hasRead = true;
+        account.addConnection(FirstByte.isTls(first) ? Account.TLS_BYTES : 0);
       }
+      context.fireChannelRead(bytes);
       Http2ConnectionHandler http =
           countsCalls ? null : context.pipeline().get(Http2ConnectionHandler.class);
       if (http != null) {

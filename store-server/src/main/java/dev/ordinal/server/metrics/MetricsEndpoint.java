@@ -29,7 +29,8 @@ public final class MetricsEndpoint implements AutoCloseable {
 
   /** Throws {@link ListenFailure} if {@code wanted} cannot be listened on. */
   public MetricsEndpoint(HostPort wanted, Encryption encryption, ServerMetrics metrics) {
-    HttpTls optionalTls = new HttpTls(new Encryption(encryption.credentials(), false));
+    HttpTls optionalTls =
+        HttpTls.withNativeHandshakes(new Encryption(encryption.credentials(), false));
     try {
       this.listener =
           HttpListener.start(

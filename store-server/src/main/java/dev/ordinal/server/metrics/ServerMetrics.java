@@ -6,6 +6,8 @@ import dev.ordinal.consensus.core.Observation;
 import dev.ordinal.consensus.log.LogStore;
 import dev.ordinal.server.etcd.EtcdPort;
 import dev.ordinal.server.forward.WriteFigures;
+import dev.ordinal.server.net.EventLoops;
+import dev.ordinal.server.net.Listener;
 import dev.ordinal.server.outbound.Outbound;
 import dev.ordinal.server.replica.AppliedSlot;
 import dev.ordinal.server.replica.StoreReplica;
@@ -83,6 +85,11 @@ public final class ServerMetrics implements AutoCloseable {
         .description("Time until the first certificate of the TLS chain or its CAs expires")
         .tag("use", use)
         .register(registry);
+  }
+
+  /** Publishes the TLS handshakes that {@code loops} answer for {@code callers}. */
+  public void handshakes(EventLoops loops, Listener.Callers callers) {
+    HandshakeMeters.register(registry, callers.toString(), loops.handshakes(callers));
   }
 
   private static double remainingSeconds(Encryption encryption) {

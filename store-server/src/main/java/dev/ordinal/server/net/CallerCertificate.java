@@ -5,15 +5,11 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.ordinal.client.internal.tls.CertificateRefused;
 import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.common.Printable;
-import io.grpc.Attributes;
-import io.grpc.Grpc;
-import io.grpc.ServerTransportFilter;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +75,7 @@ public final class CallerCertificate {
   }
 
   /** Checks the certificate of each connection to one port, before any call. */
-  static final class Port extends ServerTransportFilter {
+  static final class Port {
     private static final int LOGGED_MAX = 256;
 
     private final TlsCredentials credentials;
@@ -96,18 +92,16 @@ public final class CallerCertificate {
       this.callers = callers;
     }
 
-    @Override
-    public Attributes transportReady(Attributes connection) {
-      SSLSession session = connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-      List<X509Certificate> chain = session == null ? List.of() : shown(session);
-      if (session != null && !chain.isEmpty()) {
+    /** Takes milliseconds, so it is not for an event loop. */
+    void check(SSLSession session) {
+      List<X509Certificate> chain = shown(session);
+      if (!chain.isEmpty()) {
         session.putValue(SESSION_KEY, new CallerCertificate(this, chain));
       }
-      return connection;
     }
 
     /** Logs one failed handshake a minute. Its caller sees only a TLS alert. */
-    void logFailed(SSLHandshakeException failure) {
+    void logFailed(Exception failure) {
       if (logged.asMap().putIfAbsent("handshake", true) == null) {
         LOG.warn(
             "a TLS handshake at the port for {} failed: {}",

@@ -11,6 +11,7 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.internal.ThreadExecutorMap;
@@ -42,6 +43,9 @@ public final class EventLoops implements AutoCloseable {
   private final @Nullable InetSocketAddress dialFrom;
   private final Encryption encryption;
   private final PlaintextPeers plaintextPeers = new PlaintextPeers();
+  private final @Nullable SslContext dialledTls;
+  private final Handshakes clientHandshakes;
+  private final Handshakes peerHandshakes;
 
   /** For plaintext from whatever address the system chooses. */
   public EventLoops(String name, int threads) {
@@ -57,6 +61,10 @@ public final class EventLoops implements AutoCloseable {
   public EventLoops(String name, int threads, @Nullable HostPort dialFrom, Encryption encryption) {
     this.encryption = encryption;
     this.dialFrom = dialFrom == null ? null : bindable(dialFrom);
+    TlsCredentials credentials = encryption.credentials();
+    this.dialledTls = credentials == null ? null : NettyTls.grpcPeer(credentials);
+    this.clientHandshakes = new Handshakes("tls-clients", threads);
+    this.peerHandshakes = new Handshakes("tls-peers", 1);
     this.group = TimerEventLoop.group(threads, new DefaultThreadFactory(name, true));
   }
 
@@ -74,6 +82,11 @@ public final class EventLoops implements AutoCloseable {
 
   EventLoopGroup group() {
     return group;
+  }
+
+  /** Peers have a thread of their own, so that they never wait behind a storm of clients. */
+  public Handshakes handshakes(Listener.Callers callers) {
+    return callers == Listener.Callers.PEERS ? peerHandshakes : clientHandshakes;
   }
 
   /** The event loop of the current thread, which must be one. */
@@ -132,13 +145,12 @@ public final class EventLoops implements AutoCloseable {
   }
 
   private void encrypt(NettyChannelBuilder builder, HostPort to) {
-    TlsCredentials credentials = encryption.credentials();
-    if (credentials == null || plaintextPeers.contains(to)) {
+    if (dialledTls == null || plaintextPeers.contains(to)) {
       builder.usePlaintext();
     } else {
-      builder.sslContext(NettyTls.grpcClient(credentials));
+      builder.sslContext(dialledTls);
     }
-    if (credentials != null && !encryption.required()) {
+    if (dialledTls != null && !encryption.required()) {
       builder.intercept(plaintextPeers.watching(to));
     }
   }
@@ -174,5 +186,7 @@ public final class EventLoops implements AutoCloseable {
   @Override
   public void close() {
     group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(1, TimeUnit.SECONDS);
+    clientHandshakes.close();
+    peerHandshakes.close();
   }
 }

@@ -1,7 +1,6 @@
 package dev.ordinal.server.net;
 
 import dev.ordinal.client.internal.tls.Encryption;
-import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.common.ListenFailure;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,6 +56,10 @@ public final class Listener implements AutoCloseable {
       this.certificate = certificate;
     }
 
+    ClientAuth certificate() {
+      return certificate;
+    }
+
     @Override
     public String toString() {
       return name().toLowerCase(Locale.ROOT);
@@ -81,6 +85,11 @@ public final class Listener implements AutoCloseable {
 
   /** Throws {@link ListenFailure} if the address cannot be listened on. */
   public static Listener open(Offer offer, EventLoops loops) {
+    return open(offer, loops, null);
+  }
+
+  /** The same, for a port that gives its connections of HTTP/1.1 to {@code http}. */
+  public static Listener open(Offer offer, EventLoops loops, SharedPort.@Nullable Http http) {
     HostPort wanted = offer.address();
     NettyServerBuilder builder =
         NettyServerBuilder.forAddress(wanted.socketAddress())
@@ -96,12 +105,8 @@ public final class Listener implements AutoCloseable {
             .keepAliveTimeout(ANSWER_SECONDS_MAX, TimeUnit.SECONDS)
             .permitKeepAliveTime(1, TimeUnit.SECONDS)
             .permitKeepAliveWithoutCalls(true);
-    TlsCredentials credentials = offer.encryption().credentials();
-    if (credentials != null) {
-      builder.protocolNegotiator(
-          new TlsNegotiator(
-              credentials, offer.callers().certificate, offer.encryption().required()));
-      builder.addTransportFilter(new CallerCertificate.Port(credentials, offer.callers()));
+    if (offer.encryption().credentials() != null || http != null) {
+      new SharedPort(offer.encryption(), offer.callers(), loops, http).install(builder);
     }
     if (offer.callers() == Callers.PEERS) {
       builder.intercept(new NodesOnly());

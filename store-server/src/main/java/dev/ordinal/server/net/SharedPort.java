@@ -18,38 +18,38 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2FrameTypes;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.AsciiString;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets one gRPC port also serve HTTP/1.1, with and without TLS. A connection that starts with the
- * preface of HTTP/2 belongs to gRPC.
+ * Lets one gRPC port serve callers with and without TLS, and HTTP/1.1 too if it has a handler for
+ * that. A connection that starts with the preface of HTTP/2 belongs to gRPC.
  */
 public final class SharedPort implements ProtocolNegotiator {
-  /** The transport attribute of each connection that belongs to gRPC. */
+  /** The transport attribute of each gRPC connection to a port that also serves HTTP/1.1. */
   public static final Attributes.Key<Http2> HTTP2 = Attributes.Key.create("http2");
 
   private static final byte[] PREFACE = "PRI ".getBytes(StandardCharsets.US_ASCII);
+  private static final int FRAME_HEADER_BYTES = 9;
+  private static final byte[] GRPC_REFUSAL = grpcRefusal();
   private static final byte[] HTTP_REFUSAL =
       "HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\nthis port takes only https\n"
           .getBytes(StandardCharsets.US_ASCII);
 
   private final ProtocolNegotiator grpc = InternalProtocolNegotiators.serverPlaintext();
-  private final Http http;
+  private final @Nullable Http http;
   private final boolean tlsRequired;
-  private final @Nullable SslContext tls;
-  private final CallerCertificate.@Nullable Port certificates;
+  private final Handshake.@Nullable Port tls;
 
   /** A connection below gRPC. Only its event loop may use the handler. */
   public record Http2(Channel channel, Http2ConnectionHandler handler) {}
@@ -60,21 +60,53 @@ public final class SharedPort implements ProtocolNegotiator {
     List<ChannelHandler> handlers(Attributes connection);
   }
 
-  public SharedPort(Encryption encryption, Listener.Callers callers, Http http) {
+  /** {@code http}: null for a port that serves only gRPC. */
+  SharedPort(
+      Encryption encryption, Listener.Callers callers, EventLoops loops, @Nullable Http http) {
     TlsCredentials credentials = encryption.credentials();
     this.http = http;
     this.tlsRequired = encryption.required();
-    this.tls = credentials == null ? null : NettyTls.grpcAndHttpServer(credentials);
-    this.certificates =
-        credentials == null ? null : new CallerCertificate.Port(credentials, callers);
+    if (credentials == null) {
+      this.tls = null;
+      return;
+    }
+    SslContext context =
+        http == null
+            ? NettyTls.grpcServer(credentials, callers.certificate())
+            : NettyTls.grpcAndHttpServer(credentials, callers.certificate());
+    this.tls =
+        new Handshake.Port(
+            context, new CallerCertificate.Port(credentials, callers), loops.handshakes(callers));
+  }
+
+  /** Empty settings, and a GOAWAY whose words gRPC shows to the caller (RFC 9113, 6.8). */
+  private static byte[] grpcRefusal() {
+    byte[] words =
+        "this port takes only TLS: give the client a certificate, or the authority, with --tls-cert"
+            .getBytes(StandardCharsets.US_ASCII);
+    int bytes = 2 * Integer.BYTES + words.length;
+    return ByteBuffer.allocate(2 * FRAME_HEADER_BYTES + bytes)
+        .put(header(0, Http2FrameTypes.SETTINGS))
+        .put(header(bytes, Http2FrameTypes.GO_AWAY))
+        .putInt(0)
+        .putInt((int) Http2Error.NO_ERROR.code())
+        .put(words)
+        .array();
+  }
+
+  private static byte[] header(int bytes, byte type) {
+    return ByteBuffer.allocate(FRAME_HEADER_BYTES).putInt(bytes << Byte.SIZE | type).array();
   }
 
   /**
-   * Takes over the connections of {@code server}. gRPC's handshake timeout is turned off, because
-   * it would end those of HTTP/1.1. The port's memory ledger closes silent connections instead.
+   * Takes over the connections of {@code server}. gRPC's handshake timeout would end those of
+   * HTTP/1.1, so there it is off. The port's memory ledger closes silent connections instead.
    */
-  public void install(NettyServerBuilder server) {
-    server.protocolNegotiator(this).handshakeTimeout(Long.MAX_VALUE, TimeUnit.MILLISECONDS);
+  void install(NettyServerBuilder server) {
+    server.protocolNegotiator(this);
+    if (http != null) {
+      server.handshakeTimeout(Long.MAX_VALUE, TimeUnit.MILLISECONDS);
+    }
   }
 
   @Override
@@ -84,22 +116,14 @@ public final class SharedPort implements ProtocolNegotiator {
 
   @Override
   public ChannelHandler newHandler(GrpcHttp2ConnectionHandler handler) {
-    SslContext context = tls;
-    if (context == null) {
+    Handshake.Port port = tls;
+    if (port == null) {
       return new Preface(handler);
     }
     return new FirstByte() {
       @Override
       protected ChannelHandler tls() {
-        return new ChannelInitializer<>() {
-          @Override
-          protected void initChannel(Channel channel) {
-            ChannelPipeline pipeline = channel.pipeline();
-            String here = pipeline.context(this).name();
-            pipeline.addAfter(here, null, new Preface(handler));
-            pipeline.addAfter(here, null, context.newHandler(channel.alloc()));
-          }
-        };
+        return new Handshake(port, new Preface(handler));
       }
 
       @Override
@@ -131,11 +155,6 @@ public final class SharedPort implements ProtocolNegotiator {
     /** gRPC's negotiation starts only when the protocol is known. */
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) throws Exception {
-      if (certificates != null
-          && event instanceof SslHandshakeCompletionEvent handshake
-          && handshake.cause() instanceof SSLHandshakeException failure) {
-        certificates.logFailed(failure);
-      }
       if (!(event instanceof ProtocolNegotiationEvent)) {
         super.userEventTriggered(context, event);
       }
@@ -152,26 +171,29 @@ public final class SharedPort implements ProtocolNegotiator {
       if (encrypted == null && tlsRequired) {
         in.skipBytes(in.readableBytes());
         context
-            .writeAndFlush(Unpooled.wrappedBuffer(isGrpc ? TlsNegotiator.REFUSAL : HTTP_REFUSAL))
+            .writeAndFlush(Unpooled.wrappedBuffer(isGrpc ? GRPC_REFUSAL : HTTP_REFUSAL))
             .addListener(ChannelFutureListener.CLOSE);
         return;
       }
       Attributes connection = attributes(context.channel(), encrypted);
-      if (isGrpc) {
+      if (http == null) {
+        startGrpc(context, connection);
+      } else if (isGrpc) {
         Http2 below = new Http2(context.channel(), handler);
-        context.pipeline().addAfter(context.name(), null, grpc.newHandler(handler));
-        context.fireUserEventTriggered(
-            InternalProtocolNegotiationEvent.withAttributes(
-                InternalProtocolNegotiationEvent.getDefault(),
-                connection.toBuilder().set(HTTP2, below).build()));
+        startGrpc(context, connection.toBuilder().set(HTTP2, below).build());
       } else {
-        Attributes checked =
-            certificates == null ? connection : certificates.transportReady(connection);
-        for (ChannelHandler each : http.handlers(checked).reversed()) {
+        for (ChannelHandler each : http.handlers(connection).reversed()) {
           context.pipeline().addAfter(context.name(), null, each);
         }
       }
       context.pipeline().remove(this);
+    }
+
+    private void startGrpc(ChannelHandlerContext context, Attributes connection) {
+      context.pipeline().addAfter(context.name(), null, grpc.newHandler(handler));
+      context.fireUserEventTriggered(
+          InternalProtocolNegotiationEvent.withAttributes(
+              InternalProtocolNegotiationEvent.getDefault(), connection));
     }
 
     private static Attributes attributes(Channel channel, @Nullable SslHandler encrypted) {

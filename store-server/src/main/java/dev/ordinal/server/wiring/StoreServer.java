@@ -355,6 +355,7 @@ public final class StoreServer implements AutoCloseable {
   private Listener clientPort(ClientServices own) {
     placer = opened(own.placer());
     metrics.placer(own.placer());
+    metrics.handshakes(loops, Listener.Callers.CLIENTS);
     RequestLimiter limiter = new RequestLimiter(config.clientLimits().streamCredit());
     AccessInterceptor gate = new AccessInterceptor(access);
     HistoryFence fence = new HistoryFence(folder.identity().historyId());
@@ -396,7 +397,9 @@ public final class StoreServer implements AutoCloseable {
   }
 
   private EventLoops peerLoops() {
-    return config.sharesEventLoop() ? loops : opened(config.loops("peers", 1));
+    EventLoops chosen = config.sharesEventLoop() ? loops : opened(config.loops("peers", 1));
+    metrics.handshakes(chosen, Listener.Callers.PEERS);
+    return chosen;
   }
 
   /** The address of the client port. */

@@ -33,10 +33,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Only this module has the native library that {@link HttpTls#withNativeHandshakes} needs. {@code
- * lab/kubernetes/webhook.sh} checks that the release loads it.
- */
+/** {@code lab/kubernetes/webhook.sh} checks that the release loads the native library. */
 class NativeHandshakesTest {
   private static final CertificateSubject HOST = new CertificateSubject.Node(List.of("127.0.0.1"));
 

@@ -19,6 +19,11 @@ public abstract class FirstByte extends ByteToMessageDecoder {
 
   protected FirstByte() {}
 
+  /** Whether the first bytes of a connection, at least one, begin a TLS handshake. */
+  public static boolean isTls(ByteBuf first) {
+    return first.getByte(first.readerIndex()) == HANDSHAKE;
+  }
+
   /** The handler for a TLS caller. */
   protected abstract ChannelHandler tls();
 
@@ -36,7 +41,7 @@ public abstract class FirstByte extends ByteToMessageDecoder {
 
   @Override
   protected final void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-    if (in.getByte(in.readerIndex()) == HANDSHAKE) {
+    if (isTls(in)) {
       makeWay(context, tls());
       return;
     }

@@ -9,7 +9,6 @@ import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** TLS for HTTP: {@link Encryption} of a port, and clients. */
@@ -26,14 +25,14 @@ public final class HttpTls {
           .getBytes(StandardCharsets.US_ASCII);
 
   private final @Nullable TlsCredentials credentials;
-  private final @Nullable Supplier<SslContext> context;
+  private final @Nullable SslContext context;
   private final boolean required;
 
   public HttpTls(Encryption encryption) {
-    this(encryption, HttpTls::jdkContext);
+    this(encryption, NettyTls.HTTP_SERVER::onJdk);
   }
 
-  private HttpTls(Encryption encryption, Function<TlsCredentials, Supplier<SslContext>> contextOf) {
+  private HttpTls(Encryption encryption, Function<TlsCredentials, SslContext> contextOf) {
     this.credentials = encryption.credentials();
     this.context = credentials == null ? null : contextOf.apply(credentials);
     this.required = encryption.required();
@@ -46,12 +45,7 @@ public final class HttpTls {
    * class path, it logs a warning and uses the JDK.
    */
   public static HttpTls withNativeHandshakes(Encryption encryption) {
-    return new HttpTls(encryption, NativeContext::new);
-  }
-
-  private static Supplier<SslContext> jdkContext(TlsCredentials credentials) {
-    SslContext following = NettyTls.httpServer(credentials);
-    return () -> following;
+    return new HttpTls(encryption, files -> new NativeContext(files, NettyTls.HTTP_SERVER));
   }
 
   private void warnOfExpiry() {
@@ -81,7 +75,7 @@ public final class HttpTls {
   public void guard(Channel connection) {
     if (context != null) {
       warnOfExpiry();
-      connection.pipeline().addLast(new Choice(context.get(), connection.alloc()));
+      connection.pipeline().addLast(new Choice(context, connection.alloc()));
     }
   }
 

@@ -101,6 +101,11 @@ record Material(
     return trustsSystem || !authorities.isEmpty();
   }
 
+  /** Whether a trusted certificate may have a key that {@code ./ordinal cert} would not make. */
+  boolean trustsForeignKeys() {
+    return trustsSystem || !authorities.stream().allMatch(OwnAuthority::is);
+  }
+
   /** The first to expire in the chain and the authorities, except authorities that are renewed. */
   Optional<X509Certificate> firstToExpire() {
     return Stream.concat(chain.stream(), authorities.stream().filter(each -> !isRenewed(each)))

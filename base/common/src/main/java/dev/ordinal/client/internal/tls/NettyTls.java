@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** Adapts {@link TlsCredentials} to Netty. */
 public final class NettyTls {
   /** The versions of TLS, and their cipher suites with the cheapest first. */
-  private record Versions(List<String> names, List<String> ciphers) {}
+  record Versions(List<String> names, List<String> ciphers) {}
 
   private static final Versions ONLY_1_3 =
       new Versions(
@@ -34,50 +34,58 @@ public final class NettyTls {
                       "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256"))
               .toList());
 
+  private static final Role GRPC_CLIENT = new Role(ONLY_1_3, true, ClientAuth.NONE, List.of("h2"));
+
+  /** For HTTP ports. */
+  static final Role HTTP_SERVER = new Role(ONLY_1_3, false, ClientAuth.NONE, List.of("http/1.1"));
+
+  /** What one side of a connection offers, whichever engine it uses. */
+  record Role(Versions versions, boolean isClient, ClientAuth callers, List<String> protocols) {
+    ApplicationProtocolConfig alpn() {
+      return new ApplicationProtocolConfig(
+          ApplicationProtocolConfig.Protocol.ALPN,
+          ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+          ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+          protocols);
+    }
+
+    SslContext onJdk(TlsCredentials credentials) {
+      return new JdkSslContext(
+          credentials.context(),
+          isClient,
+          versions.ciphers(),
+          SupportedCipherSuiteFilter.INSTANCE,
+          alpn(),
+          callers,
+          versions.names().toArray(String[]::new),
+          false);
+    }
+  }
+
   private NettyTls() {}
 
-  /** For gRPC channels. */
+  /** For the gRPC channels of clients, which need no native library. */
   public static SslContext grpcClient(TlsCredentials credentials) {
-    return context(credentials, ONLY_1_3, true, ClientAuth.NONE, "h2");
+    return GRPC_CLIENT.onJdk(credentials);
+  }
+
+  /** For the gRPC channels of a replica. */
+  public static SslContext grpcPeer(TlsCredentials credentials) {
+    return new NativeContext(credentials, GRPC_CLIENT);
   }
 
   /** For gRPC ports; {@code callers}: whether they need a certificate. */
   public static SslContext grpcServer(TlsCredentials credentials, ClientAuth callers) {
-    return context(credentials, ONLY_1_3, false, callers, "h2");
+    return new NativeContext(credentials, new Role(ONLY_1_3, false, callers, List.of("h2")));
   }
 
   /**
-   * For a port that serves gRPC and HTTP/1.1, where certificates are optional. A caller that offers
-   * both protocols gets HTTP/1.1: gRPC clients offer only HTTP/2. It also takes TLS 1.2, the newest
-   * that older clients of etcd offer.
+   * For a port that serves gRPC and HTTP/1.1. A caller that offers both protocols gets HTTP/1.1:
+   * gRPC clients offer only HTTP/2. It also takes TLS 1.2, the newest that older clients of etcd
+   * offer.
    */
-  public static SslContext grpcAndHttpServer(TlsCredentials credentials) {
-    return context(credentials, FROM_1_2, false, ClientAuth.OPTIONAL, "http/1.1", "h2");
-  }
-
-  /** For HTTP ports. */
-  static SslContext httpServer(TlsCredentials credentials) {
-    return context(credentials, ONLY_1_3, false, ClientAuth.NONE, "http/1.1");
-  }
-
-  private static SslContext context(
-      TlsCredentials credentials,
-      Versions versions,
-      boolean client,
-      ClientAuth callers,
-      String... protocols) {
-    return new JdkSslContext(
-        credentials.context(),
-        client,
-        versions.ciphers(),
-        SupportedCipherSuiteFilter.INSTANCE,
-        new ApplicationProtocolConfig(
-            ApplicationProtocolConfig.Protocol.ALPN,
-            ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
-            ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
-            protocols),
-        callers,
-        versions.names().toArray(String[]::new),
-        false);
+  public static SslContext grpcAndHttpServer(TlsCredentials credentials, ClientAuth callers) {
+    return new NativeContext(
+        credentials, new Role(FROM_1_2, false, callers, List.of("http/1.1", "h2")));
   }
 }

@@ -26,7 +26,7 @@ public final class TlsCredentials {
   private static final Duration WARNING_INTERVAL = Duration.ofHours(1);
 
   /** A resumed TLS session presents no certificate, so sessions must expire soon. */
-  private static final int SESSION_SECONDS_MAX = 300;
+  static final int SESSION_SECONDS_MAX = 300;
 
   /**
    * What the credentials are for. At the ports of a replica, the handshake accepts every caller's
@@ -49,7 +49,7 @@ public final class TlsCredentials {
   }
 
   /** The result of one load of the files. */
-  private record Loaded(Material.Texts texts, Material material, Trust trust, SSLContext context) {}
+  record Loaded(Material.Texts texts, Material material, Trust trust, SSLContext context) {}
 
   private final TlsSettings settings;
   private final Use use;
@@ -81,7 +81,7 @@ public final class TlsCredentials {
     return following;
   }
 
-  Material material() {
+  private Material material() {
     return present().material();
   }
 
@@ -169,7 +169,7 @@ public final class TlsCredentials {
                     : ", with the authority " + Certificates.subject(first)));
   }
 
-  private synchronized Loaded present() {
+  synchronized Loaded present() {
     long now = System.nanoTime();
     if (now - lookedNanos >= LOOK_NANOS) {
       lookedNanos = now;

@@ -32,7 +32,9 @@ public final class TlsFailure {
     if (failure instanceof CertificateRefused) {
       return message;
     }
-    if (failure instanceof SSLException && message.contains("fatal alert")) {
+    // The JDK and BoringSSL have their own words for an alert.
+    if (failure instanceof SSLException
+        && (message.contains("fatal alert") || message.contains("_ALERT_"))) {
       return "it refused the certificate of this program, or needs one (%s): see --tls-cert"
           .formatted(message);
     }
