@@ -221,7 +221,7 @@ spec:
             periodSeconds: 5
           resources:
             limits:
-              memory: 640Mi
+              memory: 512Mi
             requests:
               cpu: 500m
               memory: 512Mi

@@ -76,7 +76,7 @@ final class ServerCommand implements Callable<Integer> {
       paramLabel = "MIB",
       converter = Grammar.LongMebibytes.class,
       description =
-          "The most memory for heap, buffers and caches, such as 512m or 8g. By default, a"
+          "The most memory that the replica takes, such as 512m or 8g. By default, a"
               + " quarter of the machine or half of the container, whichever is less; with"
               + " --profile, the profile's size.")
   private @Nullable Long memory;
@@ -292,8 +292,10 @@ final class ServerCommand implements Callable<Integer> {
     }
     // Under TLS 1.2, a caller could otherwise repeat the costly handshake without end.
     System.setProperty("jdk.tls.rejectClientInitiatedRenegotiation", "true");
-    ServerConfig given = config(JvmMemory.ofThisProcess());
+    JvmMemory jvm = JvmMemory.ofThisProcess();
+    ServerConfig given = config(jvm);
     LOG.info("plans for {} MiB of memory", given.memory().totalMib());
+    jvm.excess(given.memory()).ifPresent(LOG::warn);
     ElasticHeap.start(given.memory().heapMib() << 20);
     ServerSupervisor server = ServerSupervisor.start(given, stores, ServerCommand::halt);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "stop"));

@@ -55,7 +55,9 @@ final class LogDatabase implements AutoCloseable {
   /** RocksDB starts a new manifest or info log at this size; a manifest of many files later. */
   private static final long BOOKKEEPING_BYTES = 1L << 20;
 
-  private static final long CACHE_BYTES = 32L << 20;
+  /** Scans bypass the cache, and hardly any entry is read twice. */
+  private static final long CACHE_BYTES = 1L << 20;
+
   private static final long READAHEAD_BYTES = 1L << 20;
   private static final byte[] HARD_FAMILY = "hard".getBytes(StandardCharsets.US_ASCII);
 
@@ -67,7 +69,7 @@ final class LogDatabase implements AutoCloseable {
   private final ColumnFamilyOptions familyOptions = new ColumnFamilyOptions();
   private final Cache blocks = new LRUCache(CACHE_BYTES);
   private final WriteOptions synced = new WriteOptions().setSync(true);
-  private final WriteBatch batch = new WriteBatch();
+  private WriteBatch batch = new WriteBatch();
   private final List<ColumnFamilyHandle> families = new ArrayList<>();
   private final RocksDB database;
 
@@ -216,6 +218,16 @@ final class LogDatabase implements AutoCloseable {
     try {
       database.write(synced, batch);
     } finally {
+      clearBatch();
+    }
+  }
+
+  /** A cleared batch would keep the memory of the largest group for ever. */
+  private void clearBatch() {
+    if (batch.getDataSize() > WRITE_AHEAD_BYTES) {
+      batch.close();
+      batch = new WriteBatch();
+    } else {
       batch.clear();
     }
   }

@@ -6,18 +6,19 @@ package dev.ordinal.journal.store;
  * @param nativeBytes RocksDB's block cache, which the memtables are charged to
  * @param memtableBytes the part of it for the memtables of all column families
  * @param indexBytes the index of keys. It is outside the heap, and is allocated as keys arrive
- * @param cacheBytes the heap of the cache of values
+ * @param cacheBytes the heap of the cache of values. It yields before the heap runs out
  * @param checkpointBytes the heap of the dirty keys at which a checkpoint is due
  */
 public record StateMemory(
     long nativeBytes, long memtableBytes, long indexBytes, long cacheBytes, long checkpointBytes) {
   private static final long MIB = 1L << 20;
 
-  /** The smallest budget that {@link #of} accepts. */
-  public static final long BYTES_MIN = 16 * MIB;
+  /** The smallest budget that {@link #of} accepts, on the heap and outside it. */
+  private static final long BYTES_MIN = 8 * MIB;
 
-  /** Its index holds a million short keys. For a replica that stays under 512 MiB resident. */
-  public static final StateMemory SMALL = of(240 * MIB);
+  /** For tools that open a state without serving it. Its index holds a million short keys. */
+  public static final StateMemory SMALL =
+      new StateMemory(72 * MIB, 36 * MIB, 80 * MIB, 40 * MIB, 12 * MIB);
 
   /** The write buffer holds up to three checkpoints, and writing one takes as much again. */
   private static final int BUFFER_CHECKPOINTS = 4;
@@ -42,21 +43,20 @@ public record StateMemory(
   }
 
   /**
-   * Divides {@code bytes} between the parts of the state. The index gets what the others leave.
-   * Throws {@link IllegalArgumentException} below {@link #BYTES_MIN}.
+   * Divides the budgets between the parts of the state. A large one is not all used on the heap.
+   * Throws {@link IllegalArgumentException} if one is below 8 MiB.
    */
-  public static StateMemory of(long bytes) {
-    if (bytes < BYTES_MIN) {
+  public static StateMemory of(long heapBytes, long offHeapBytes) {
+    if (Math.min(heapBytes, offHeapBytes) < BYTES_MIN) {
       throw new IllegalArgumentException(
-          "the state needs at least %d MiB of memory, was %d MiB"
-              .formatted(BYTES_MIN / MIB, bytes / MIB));
+          "the state needs at least %d MiB on the heap and outside it, was %d and %d MiB"
+              .formatted(BYTES_MIN / MIB, heapBytes / MIB, offHeapBytes / MIB));
     }
-    long checkpoint = Math.min(bytes / 20, CHECKPOINT_BYTES_MAX);
-    long cache = Math.min(bytes / 6, CACHE_BYTES_MAX);
-    long blocks = Math.min(bytes * 3 / 10, 48 * MIB + bytes / 8);
-    long index = bytes - BUFFER_CHECKPOINTS * checkpoint - cache - blocks;
+    long checkpoint = Math.min(heapBytes * 2 / 15, CHECKPOINT_BYTES_MAX);
+    long cache = Math.min(heapBytes - BUFFER_CHECKPOINTS * checkpoint, CACHE_BYTES_MAX);
+    long blocks = Math.min(offHeapBytes / 3, 48 * MIB + offHeapBytes / 8);
     return new StateMemory(
-        blocks, Math.min(blocks / 2, MEMTABLE_BYTES_MAX), index, cache, checkpoint);
+        blocks, Math.min(blocks / 2, MEMTABLE_BYTES_MAX), offHeapBytes - blocks, cache, checkpoint);
   }
 
   /** The most live bytes on the Java heap. */

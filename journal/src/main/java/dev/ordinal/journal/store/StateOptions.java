@@ -36,6 +36,9 @@ final class StateOptions implements AutoCloseable {
   /** Less than a row of the journal, so that a block mostly holds one. */
   private static final long JOURNAL_BLOCK_BYTES = JournalRows.ROW_BYTES * 3 / 4;
 
+  /** Where the memtables allow it. Every flush writes a file for each family. */
+  private static final long JOURNAL_BUFFER_BYTES_MIN = 9 * MIB / 2;
+
   private static final int BLOOM_BITS = 10;
   private static final double MEMTABLE_BLOOM_RATIO = 0.05;
 
@@ -112,10 +115,15 @@ final class StateOptions implements AutoCloseable {
       // Small flushes: syncs of the log wait while the disk takes one.
       case JOURNAL ->
           droppedByFile(blobs(common(table().setBlockSize(JOURNAL_BLOCK_BYTES))))
-              .setWriteBufferSize(memory.memtableBytes() / 8);
+              .setWriteBufferSize(journalBufferBytes());
       case SESSION, LEASE, META, HOLDERS ->
           common(table()).setCompressionType(CompressionType.LZ4_COMPRESSION);
     };
+  }
+
+  private long journalBufferBytes() {
+    long memtables = memory.memtableBytes();
+    return Math.max(memtables / 8, Math.min(memtables / 4, JOURNAL_BUFFER_BYTES_MIN));
   }
 
   /** Only files below level 0 can be dropped. Most get there by a trivial move. */

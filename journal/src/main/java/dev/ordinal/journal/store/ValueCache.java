@@ -2,12 +2,15 @@ package dev.ordinal.journal.store;
 
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Value;
-import java.util.Arrays;
+import java.lang.ref.SoftReference;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A cache of the values that were read lately, one for a key. A lookup names the order ID that
  * wrote the value, so no entry is ever stale and none needs to be invalidated. Thread-safe.
+ *
+ * <p>The shards are softly reachable, so the collector empties the cache before the heap runs out.
  */
 final class ValueCache {
   private static final int SHARDS_MAX = 16;
@@ -15,16 +18,25 @@ final class ValueCache {
   /** A shard must hold the largest value. */
   private static final long SHARD_BYTES_MIN = 4L << 20;
 
-  private final ValueRing[] shards;
+  private final AtomicReferenceArray<SoftReference<ValueRing>> shards;
+  private final long shardBytes;
 
   ValueCache(long bytesMax) {
-    shards = new ValueRing[Math.clamp(bytesMax / SHARD_BYTES_MIN, 1, SHARDS_MAX)];
-    Arrays.setAll(shards, _ -> new ValueRing(bytesMax / shards.length));
+    shards = new AtomicReferenceArray<>(Math.clamp(bytesMax / SHARD_BYTES_MIN, 1, SHARDS_MAX));
+    shardBytes = bytesMax / shards.length();
   }
 
+  /** If two threads replace a shard at once, one entry is lost. */
   private ValueRing shard(Key key) {
     long spread = Integer.toUnsignedLong(key.hashCode() * 0x9E3779B9);
-    return shards[(int) ((spread * shards.length) >>> Integer.SIZE)];
+    int number = (int) ((spread * shards.length()) >>> Integer.SIZE);
+    SoftReference<ValueRing> held = shards.get(number);
+    ValueRing shard = held == null ? null : held.get();
+    if (shard == null) {
+      shard = new ValueRing(shardBytes);
+      shards.set(number, new SoftReference<>(shard));
+    }
+    return shard;
   }
 
   /** The value that {@code order} wrote to {@code key}; null on a miss. */

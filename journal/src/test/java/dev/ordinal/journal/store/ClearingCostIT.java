@@ -57,7 +57,7 @@ class ClearingCostIT {
 
     Cluster(Path dir, int tasks) {
       RocksStateStore.format(dir, RandomSlots.CLUSTER, RandomSlots.INITIAL);
-      store = RocksStateStore.open(dir, RandomSlots.OWNER, StateMemory.of(1_400L << 20));
+      store = RocksStateStore.open(dir, RandomSlots.OWNER, StateMemory.of(360 << 20, 1_040 << 20));
       state = StateMachine.open(store);
       machines = tasks / TASKS_PER_MACHINE;
       assertThat(store.loadIndex()).isFalse();

@@ -7,17 +7,18 @@ import org.junit.jupiter.api.Test;
 
 class StateMemoryTest {
   @Test
-  void everyBudgetIsDividedWhollyAndGivesTheIndexAThird() {
-    for (long bytes = StateMemory.BYTES_MIN; bytes < 1L << 40; bytes += bytes / 3) {
-      StateMemory memory = StateMemory.of(bytes);
-      assertThat(memory.heapBytes() + memory.offHeapBytes()).isEqualTo(bytes);
-      assertThat(memory.indexBytes()).isGreaterThanOrEqualTo(bytes / 3 - 1);
+  void everyBudgetIsKeptAndGivesTheIndexMostOfWhatIsOutsideTheHeap() {
+    for (long bytes = 8 << 20; bytes < 1L << 40; bytes += bytes / 3) {
+      StateMemory memory = StateMemory.of(bytes, bytes);
+      assertThat(memory.heapBytes()).isEqualTo(Math.min(bytes, 384 << 20));
+      assertThat(memory.offHeapBytes()).isEqualTo(bytes);
+      assertThat(memory.indexBytes()).isGreaterThanOrEqualTo(bytes / 3 * 2);
     }
   }
 
   @Test
   void tooLittleIsRefused() {
-    assertThatThrownBy(() -> StateMemory.of(15 << 20))
-        .hasMessage("the state needs at least 16 MiB of memory, was 15 MiB");
+    assertThatThrownBy(() -> StateMemory.of(64 << 20, 7 << 20))
+        .hasMessageEndingWith("at least 8 MiB on the heap and outside it, was 64 and 7 MiB");
   }
 }

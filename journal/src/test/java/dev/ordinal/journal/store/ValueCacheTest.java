@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Value;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -33,6 +35,31 @@ final class ValueCacheTest {
       orders.put(key, order);
     }
     assertThat(found).isGreaterThan(1_000);
+  }
+
+  @Test
+  void aCacheThatIsLargerThanTheHeapNeverExhaustsIt() throws Exception {
+    Process filling =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx32m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                ValueCacheTest.class.getName())
+            .redirectErrorStream(true)
+            .start();
+    String said = new String(filling.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(filling.waitFor()).as(said).isZero();
+  }
+
+  public static void main(String[] arguments) {
+    ValueCache large = new ValueCache(64 << 20);
+    Value value = Value.wrap(new byte[10_000]);
+    for (int key = 1; key <= 10_000; key++) {
+      large.add(Key.of("key-" + key), key, value);
+    }
   }
 
   @Test

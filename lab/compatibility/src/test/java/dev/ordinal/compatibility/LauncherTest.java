@@ -211,11 +211,11 @@ class LauncherTest {
             "--dir x --profile=LARGE",
             "--config dir.conf --profile small",
             "--config=profile.conf")) {
-      assertThat(shell("bash ordinal server " + options)).contains("-Xmx1280m", "Size=128m");
+      assertThat(shell("bash ordinal server " + options)).contains("-Xmx1008m", "Size=128m");
     }
-    assertThat(shell("bash ordinal unsafe-recover --dir 'a b'")).doesNotContain("-Xmx320m");
+    assertThat(shell("bash ordinal unsafe-recover --dir 'a b'")).doesNotContain("-Xmx240m");
     assertThat(shell("bash ordinal server --config dir.conf --dir x --profile small"))
-        .contains("-Xmx320m");
+        .contains("-Xmx240m");
   }
 
   /** The server refuses a JVM that is too small, so both must read a size in the same way. */
@@ -233,7 +233,7 @@ class LauncherTest {
         "999999k",
         "999999999B"
       })
-  void theJvmHoldsTheMemoryThatTheServerPlansFor(String size) throws Exception {
+  void theJvmHoldsTheMemoryThatTheServerPlansForAndNoMore(String size) throws Exception {
     Files.writeString(folder.resolve("node.conf"), "Memory = " + size);
     String flags = shell("bash ordinal server --config node.conf --profile small");
     long mib = Amount.MEBIBYTES.parse(size).longValue();
@@ -245,6 +245,7 @@ class LauncherTest {
 
     assertThat(number(flags, "-Dordinal.memory.mib=")).isEqualTo(mib);
     assertThat(jvm.plan(Profile.SMALL, null, mib).totalMib()).isEqualTo(mib);
+    assertThat(jvm.excess(jvm.plan(Profile.SMALL, mib, 0))).isEmpty();
   }
 
   @Test
@@ -253,7 +254,7 @@ class LauncherTest {
 
     assertThat(number(shell("bash ordinal server"), "-Dordinal.memory.mib="))
         .isBetween(Math.max(512, machineMib / 4 - 1), Math.max(512, machineMib / 2 + 1));
-    assertThat(shell("bash ordinal format")).contains("-Xmx320m");
+    assertThat(shell("bash ordinal format")).contains("-Xmx240m");
   }
 
   @Test
@@ -282,19 +283,19 @@ class LauncherTest {
   @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "ORDINAL_JAVA_OPTS"})
   void theOptionsOfAnOperatorAreNotOverridden(String variable) throws Exception {
     String with = variable + "='%s' bash ordinal %s --memory 512m";
-    assertThat(shell(with.formatted("-Xmx8g", "server"))).doesNotContain("-Xms64m", "320m");
+    assertThat(shell(with.formatted("-Xmx8g", "server"))).doesNotContain("-Xms64m", "240m");
     assertThat(shell(with.formatted("-XX:MaxRAMPercentage=75", "get"))).doesNotContain("-Xmx1g");
-    assertThat(shell(with.formatted("-Xms2g", "server"))).doesNotContain("-Xms64m", "320m");
-    assertThat(shell(with.formatted("-Xms64m", "server"))).contains("-Xmx320m");
+    assertThat(shell(with.formatted("-Xms2g", "server"))).doesNotContain("-Xms64m", "240m");
+    assertThat(shell(with.formatted("-Xms64m", "server"))).contains("-Xmx240m");
     assertThat(shell(with.formatted("-XX:+UseZGC", "server"))).doesNotContain("G1", "Tenuring");
     assertThat(shell(with.formatted("-XX:+UseG1GC", "server"))).contains("G1HeapRegionSize");
     assertThat(shell(with.formatted("-Da=b -XX:MaxDirectMemorySize=1g", "server")))
         .doesNotContain("48m")
-        .contains("-Xmx320m", "-XX:+UseG1GC");
+        .contains("-Xmx240m", "-XX:+UseG1GC");
     Files.writeString(folder.resolve("options"), "# -Xmx1g\n-XX:+UseZGC\n");
     assertThat(shell(with.formatted("-XX:VMOptionsFile=options", "server")))
         .doesNotContain("G1")
-        .contains("-Xmx320m");
+        .contains("-Xmx240m");
   }
 
   @Test

@@ -114,7 +114,7 @@ class PackagesIT {
     Files.writeString(Files.createDirectory(folder.resolve("data")).resolve("profile"), "large");
     String command = "JAVA_TOOL_OPTIONS=-Xmx128m ./ordinal server --dir data --node 1";
     assertThat(Program.run(2, Program.of(folder, "bash", "-c", command)))
-        .contains("this JVM has 128 MiB; set ORDINAL_JAVA_OPTS=-Xmx1280m");
+        .contains("this JVM has 128 MiB; set ORDINAL_JAVA_OPTS=-Xmx1008m");
   }
 
   @Test

@@ -82,7 +82,8 @@ public final class JournalCost {
   }
 
   private static RocksStateStore open(Path dir) {
-    return RocksStateStore.open(dir, OWNER, StateMemory.of(Long.getLong("mib", 240) << 20));
+    long bytes = Long.getLong("mib", 240) << 20;
+    return RocksStateStore.open(dir, OWNER, StateMemory.of(bytes / 4, bytes - bytes / 4));
   }
 
   private static void halt(RuntimeException failure) {

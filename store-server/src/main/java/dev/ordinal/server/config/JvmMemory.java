@@ -3,6 +3,7 @@ package dev.ordinal.server.config;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param machineBytes the memory of the machine, or the limit of the container
  */
 public record JvmMemory(long heapBytes, long directBytes, long machineBytes) {
+  /** The JVM rounds its heap up to whole regions. */
+  private static final long HEAP_ROUNDING_MIB = 4;
+
   public static JvmMemory ofThisProcess() {
     long heap = option("MaxHeapSize");
     long direct = option("MaxDirectMemorySize");
@@ -43,7 +47,7 @@ public record JvmMemory(long heapBytes, long directBytes, long machineBytes) {
           "--memory is %d MiB, and the profile %s needs at least %d MiB; give more"
               .formatted(askedMib, profile.label(), least.totalMib()));
     }
-    if (askedMib > machineBytes >> 20) {
+    if (askedMib > machineBytes >> 20 && machineBytes >> 20 >= least.totalMib()) {
       throw new ConfigRefused(
           "--memory is %d MiB, and this machine or container has %d MiB; give less"
               .formatted(askedMib, machineBytes >> 20));
@@ -53,12 +57,23 @@ public record JvmMemory(long heapBytes, long directBytes, long machineBytes) {
     return asked;
   }
 
+  /** Why this JVM may take more than {@code plan}; empty if it cannot. */
+  public Optional<String> excess(MemoryPlan plan) {
+    if (heapBytes >> 20 <= plan.heapMaxMib() + HEAP_ROUNDING_MIB) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ("this JVM's heap may grow to %d MiB, and --memory of %d MiB allows %d MiB, so the replica"
+                + " may exceed it; raise --memory instead of -Xmx")
+            .formatted(heapBytes >> 20, plan.totalMib(), plan.heapMaxMib()));
+  }
+
   boolean holds(MemoryPlan plan) {
     return heapBytes >> 20 >= plan.heapMaxMib() && directBytes >> 20 >= plan.directMib();
   }
 
   private void require(MemoryPlan plan, String who) {
-    if (machineBytes >> 20 < plan.heapMib() + plan.directMib()) {
+    if (machineBytes >> 20 < plan.totalMib()) {
       throw new ConfigRefused(
           "%s needs %d MiB of memory, and this machine or container has %d MiB; give it more"
               .formatted(who, plan.totalMib(), machineBytes >> 20));

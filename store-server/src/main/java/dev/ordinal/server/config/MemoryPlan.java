@@ -2,13 +2,14 @@ package dev.ordinal.server.config;
 
 import dev.ordinal.journal.store.StateMemory;
 import dev.ordinal.server.memory.MemoryLimits;
-import java.util.function.LongPredicate;
 
 /**
  * Divides the memory of a replica. No verdict depends on it, so the replicas of a store may differ.
  * The launcher gives the JVM a heap of up to {@link #heapMaxMib}, and {@link #directMib}.
  *
- * @param totalMib the resident size that the replica plans for
+ * <p>Invariant: the parts fit into the total when all of them are at their limits at once.
+ *
+ * @param totalMib the most memory that the replica takes
  */
 public record MemoryPlan(long totalMib) {
   /** Beyond this total, the JVM has enough: further memory goes to the state's native part. */
@@ -16,8 +17,14 @@ public record MemoryPlan(long totalMib) {
 
   private static final long DIRECT_MIB_MIN = 48;
 
-  /** Compiled code, classes, stacks and the buffers of the log. */
-  private static final long OVERHEAD_MIB = 120;
+  /** Classes, compiled code, stacks, the compiler, and what malloc has yet to return. */
+  private static final long RUNTIME_MIB = 92;
+
+  /** The memtables and the write batch of the log. */
+  private static final long LOG_MIB = 16;
+
+  /** The collector's tables take this fraction of the heap. */
+  private static final int COLLECTOR_PART = 32;
 
   public static MemoryPlan of(Profile profile) {
     return new MemoryPlan(profile.memoryMib());
@@ -30,50 +37,44 @@ public record MemoryPlan(long totalMib) {
 
   /** The heap may grow to this while leases, sessions and connections are at their bounds. */
   long heapMaxMib() {
-    return Math.min(totalMib, JVM_GROWS_UNTIL_MIB) * 5 / 8;
+    return Math.min(totalMib, JVM_GROWS_UNTIL_MIB) / 2 - 16;
   }
 
   long directMib() {
     return Math.max(DIRECT_MIB_MIN, Math.min(totalMib, JVM_GROWS_UNTIL_MIB) / 16);
   }
 
-  /** The largest share for the state that fits beside the JVM, and takes half its heap at most. */
+  /** The native memory of all other parts. It is measured, and rounded up. */
+  long overheadMib() {
+    // About half of what a TLS connection counts for is BoringSSL's.
+    long tlsMib = (clients().connectionBytesMax() >> 20) / 2;
+    return RUNTIME_MIB + LOG_MIB + tlsMib + Math.ceilDiv(heapMaxMib(), COLLECTOR_PART);
+  }
+
+  /** The state gets up to 3/8 of the heap, and what the other parts leave outside it. */
   public StateMemory state() {
-    long nativeBytes = (totalMib - heapMib() - directMib() - OVERHEAD_MIB) << 20;
-    long heapBytes = heapMib() << 19;
-    long mib =
-        largest(
-            StateMemory.BYTES_MIN >> 20,
-            share -> {
-              StateMemory state = StateMemory.of(share << 20);
-              return state.offHeapBytes() <= nativeBytes && state.heapBytes() <= heapBytes;
-            });
-    return StateMemory.of(mib << 20);
+    long offHeapMib = totalMib - heapMaxMib() - directMib() - overheadMib();
+    return StateMemory.of((heapMaxMib() << 20) / 8 * 3, offHeapMib << 20);
   }
 
   /** The largest plan up to this one that {@code jvm} can hold, but at least {@code least}. */
   MemoryPlan within(JvmMemory jvm, MemoryPlan least) {
-    return new MemoryPlan(largest(least.totalMib, mib -> jvm.holds(new MemoryPlan(mib))));
-  }
-
-  /** Bisects between {@code leastMib}, which counts as fitting, and the total. */
-  private long largest(long leastMib, LongPredicate fits) {
-    long low = leastMib;
+    long low = least.totalMib;
     long high = totalMib;
     while (low < high) {
       long middle = (low + high + 1) / 2;
-      if (fits.test(middle)) {
+      if (jvm.holds(new MemoryPlan(middle))) {
         low = middle;
       } else {
         high = middle - 1;
       }
     }
-    return low;
+    return new MemoryPlan(low);
   }
 
-  /** The most that the placer may hold. It fits between the heap's usual size and its limit. */
+  /** The most heap that the placer may hold. */
   public long placerBytes() {
-    return (heapMaxMib() << 20) / 4;
+    return (Math.min(totalMib, JVM_GROWS_UNTIL_MIB) << 20) / 32 * 5;
   }
 
   /** The memory limits for client connections. */

@@ -9,7 +9,7 @@ public final class Account {
   /** The heap of an idle connection, measured and rounded up. */
   static final int CONNECTION_BYTES = 8 << 10;
 
-  /** The heap that TLS adds to a connection, measured and rounded up. */
+  /** What TLS adds to a connection, on the heap or in BoringSSL. It is measured. */
   static final int TLS_BYTES = 10 << 10;
 
   /** The heap of an idle call without its headers and messages, measured and rounded up. */

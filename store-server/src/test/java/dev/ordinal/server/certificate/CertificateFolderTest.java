@@ -7,6 +7,7 @@ import dev.ordinal.client.internal.tls.Encryption;
 import dev.ordinal.client.internal.tls.HttpTls;
 import dev.ordinal.client.internal.tls.TlsCredentials;
 import dev.ordinal.client.tls.TlsSettings;
+import dev.ordinal.server.testing.ForeignCertificate;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslHandler;
@@ -46,8 +47,9 @@ class CertificateFolderTest {
   }
 
   @Test
-  void aPortThatLacksTheNativeLibraryServesThemWithTheJdk() {
-    TlsCredentials credentials = new TlsCredentials(TlsSettings.of(file));
+  void aPortServesAKeyThatBoringSslCannotUseWithTheJdk() {
+    ForeignCertificate own = ForeignCertificate.of("CN=node").key("Ed25519").signedBy(null);
+    TlsCredentials credentials = new TlsCredentials(own.write(file));
     EmbeddedChannel connection = new EmbeddedChannel();
     HttpTls.withNativeHandshakes(new Encryption(credentials, true)).guard(connection);
     byte handshake = 0x16;
