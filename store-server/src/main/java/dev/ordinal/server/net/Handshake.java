@@ -89,10 +89,7 @@ final class Handshake extends ByteToMessageDecoder {
 
   /** The only method that runs on a thread of {@link Handshakes}. */
   private void compute(ChannelHandlerContext context, byte[] records) {
-    HandshakeEngine.Step step = engine.advance(records);
-    if (step.state() instanceof HandshakeEngine.Completed(SSLEngine completed)) {
-      port.certificates.check(completed.getSession());
-    }
+    HandshakeEngine.Step step = engine.advance(records, port.certificates::check);
     try {
       context.executor().execute(() -> proceed(context, step));
     } catch (RejectedExecutionException closed) {

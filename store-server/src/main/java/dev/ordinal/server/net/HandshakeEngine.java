@@ -6,11 +6,13 @@ import io.netty.util.ReferenceCountUtil;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Objects;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,14 +66,22 @@ final class HandshakeEngine {
     return bytes;
   }
 
-  /** Goes as far as these whole records allow. It takes none that follows the handshake. */
-  Step advance(byte[] records) {
+  /**
+   * Goes as far as these whole records allow. It takes none that follows the handshake.
+   *
+   * @param check gets the completed session. If it throws, the handshake fails: BoringSSL leaves
+   *     the parsing of a certificate to its first use
+   */
+  Step advance(byte[] records, Consumer<SSLSession> check) {
     ByteBuffer received = ByteBuffer.wrap(records);
     ByteBuffer scratch = ByteBuffer.allocate(RECORD_BYTES_MAX);
     ByteArrayOutputStream answer = new ByteArrayOutputStream();
     State state;
     try {
       state = run(begun(), received, scratch, answer);
+      if (state instanceof Completed(SSLEngine completed)) {
+        check.accept(completed.getSession());
+      }
     } catch (SSLException | RuntimeException e) {
       state = new Failed(e);
       addAlert(scratch, answer);
