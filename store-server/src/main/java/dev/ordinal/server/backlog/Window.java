@@ -15,8 +15,13 @@ final class Window {
   /** Two ordinary proposals may always be in flight, so each must be short. */
   private static final long ORDINARY_NANOS_MAX = Duration.ofMillis(200).toNanos();
 
-  /** Well below the bytes at which consensus stops deciding, and so renewing leases. */
-  private static final long LANE_BYTES_MAX = 6 << 20;
+  /**
+   * With one more proposal each, both stay below the bytes at which consensus stops deciding, and
+   * so renewing leases.
+   */
+  private static final long BULK_BYTES_MAX = 8 << 20;
+
+  private static final long LIGHT_BYTES_MAX = 2 << 20;
 
   /** So few bytes in flight do not delay a decision. */
   private static final long FEW_BYTES = 256 << 10;
@@ -64,13 +69,16 @@ final class Window {
   boolean isOpen(Lane lane) {
     Load load = load(lane);
     long window = costs.windowNanos();
-    boolean fits = load.bytes < LANE_BYTES_MAX && costs.scaled(load.nanos) < window;
+    boolean fits = costs.scaled(load.nanos) < window;
+    boolean takesBulk = ordinary.bytes + lengthy.bytes < BULK_BYTES_MAX;
     return switch (lane) {
       case URGENT -> true;
-      case LIGHT -> fits;
+      case LIGHT -> fits && load.bytes < LIGHT_BYTES_MAX;
       case ORDINARY ->
-          load.count < 2 || (fits && costs.scaled(load.undecidedNanos) < costs.undecidedNanos());
-      case LONG -> load.count == 0;
+          takesBulk
+              && (load.count < 2
+                  || (fits && costs.scaled(load.undecidedNanos) < costs.undecidedNanos()));
+      case LONG -> takesBulk && load.count == 0;
     };
   }
 

@@ -13,11 +13,12 @@ import dev.ordinal.server.backlog.Request;
 import dev.ordinal.server.backlog.Sender;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +34,7 @@ public final class Admission {
   private final ScheduledExecutorService timer;
   private final Answers answers;
   private final Queue<Runnable> effects = new ArrayDeque<>();
-  private final AtomicLongArray dropped = new AtomicLongArray(Dropped.values().length);
+  private final Map<Dropped, Long> dropped = new EnumMap<>(Dropped.class);
   private boolean isActing;
   private boolean isSweepPlanned;
   private long sweptNanos = System.nanoTime();
@@ -64,8 +65,8 @@ public final class Admission {
   }
 
   /** The commands that were refused for this reason. */
-  public long dropped(Dropped why) {
-    return dropped.get(why.ordinal());
+  public synchronized long dropped(Dropped why) {
+    return dropped.getOrDefault(why, 0L);
   }
 
   /** On a follower nothing waits, so that consensus names the leader at once. */
@@ -158,7 +159,7 @@ public final class Admission {
 
     @Override
     public void refuse(Event.Proposed proposal, Dropped why) {
-      dropped.addAndGet(why.ordinal(), proposal.commands().size());
+      dropped.merge(why, (long) proposal.commands().size(), Long::sum);
       RequestAnswer overloaded = new RequestAnswer.Overloaded(backlog.waitingCommands());
       effects.add(() -> answers.answer(proposal.ticket(), overloaded));
     }

@@ -9,8 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
-import dev.ordinal.proto.store.v1.Operation;
-import dev.ordinal.server.testing.Requests;
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.protobuf.Message;
 import com.google.rpc.RetryInfo;
@@ -18,6 +16,7 @@ import dev.ordinal.consensus.core.Quota;
 import dev.ordinal.proto.store.v1.CommitFrame;
 import dev.ordinal.proto.store.v1.CommitReplyFrame;
 import dev.ordinal.proto.store.v1.NotAccepted;
+import dev.ordinal.proto.store.v1.Operation;
 import dev.ordinal.proto.store.v1.Overloaded;
 import dev.ordinal.proto.store.v1.Range;
 import dev.ordinal.proto.store.v1.ReadRequest;
@@ -28,6 +27,7 @@ import dev.ordinal.proto.store.v1.TaggedTransaction;
 import dev.ordinal.server.auth.ShareSettings;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.error.Errors;
+import dev.ordinal.server.testing.Requests;
 import dev.ordinal.server.testing.TestCluster;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -175,9 +175,7 @@ class OverloadTest {
     CommitFrame.Builder frame = CommitFrame.newBuilder();
     for (int tag = 0; tag < BURST; tag++) {
       frame.addTransactions(
-          TaggedTransaction.newBuilder()
-              .setTag(tag)
-              .setTransaction(transaction(deletion.setBlind(true).build())));
+          TaggedTransaction.newBuilder().setTag(tag).setTransaction(transaction(deletion.build())));
     }
     return frame.build();
   }
