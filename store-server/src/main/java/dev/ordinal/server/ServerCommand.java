@@ -295,6 +295,7 @@ final class ServerCommand implements Callable<Integer> {
     JvmMemory jvm = JvmMemory.ofThisProcess();
     ServerConfig given = config(jvm);
     LOG.info("plans for {} MiB of memory", given.memory().totalMib());
+    jvm.shortage(given.memory()).ifPresent(LOG::warn);
     jvm.excess(given.memory()).ifPresent(LOG::warn);
     ElasticHeap.start(given.memory().heapMib() << 20);
     ServerSupervisor server = ServerSupervisor.start(given, stores, ServerCommand::halt);

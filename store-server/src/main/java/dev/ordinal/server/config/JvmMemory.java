@@ -30,7 +30,7 @@ public record JvmMemory(long heapBytes, long directBytes, long machineBytes) {
   }
 
   /**
-   * Chooses the memory of a replica. Throws {@link ConfigRefused} if it could run out of memory.
+   * Chooses the memory of a replica. Throws {@link ConfigRefused} if the JVM or the machine is far too small.
    *
    * @param profile its memory is the least
    * @param askedMib what the operator asked for, or null
@@ -40,21 +40,41 @@ public record JvmMemory(long heapBytes, long directBytes, long machineBytes) {
     MemoryPlan least = MemoryPlan.of(profile);
     if (askedMib == null) {
       require(least, "the profile " + profile.label());
-      return new MemoryPlan(shareMib).within(this, least);
+      return fitted(new MemoryPlan(shareMib).within(this, least));
     }
     if (askedMib < least.totalMib()) {
       throw new ConfigRefused(
           "--memory is %d MiB, and the profile %s needs at least %d MiB; give more"
               .formatted(askedMib, profile.label(), least.totalMib()));
     }
-    if (askedMib > machineBytes >> 20 && machineBytes >> 20 >= least.totalMib()) {
+    if (askedMib > Math.max(machineBytes >> 20, least.totalMib())) {
       throw new ConfigRefused(
           "--memory is %d MiB, and this machine or container has %d MiB; give less"
               .formatted(askedMib, machineBytes >> 20));
     }
     MemoryPlan asked = new MemoryPlan(askedMib);
     require(asked, "--memory of %d MiB".formatted(askedMib));
-    return asked;
+    return fitted(asked);
+  }
+
+  private MemoryPlan fitted(MemoryPlan plan) {
+    return new MemoryPlan(plan.totalMib(), Math.max(0, plan.totalMib() - (machineBytes >> 20)));
+  }
+
+  /** What follows from a machine that is smaller than {@code plan}; empty if it is not. */
+  public Optional<String> shortage(MemoryPlan plan) {
+    if (plan.missingMib() == 0) {
+      return Optional.empty();
+    }
+    long machineMib = machineBytes >> 20;
+    String risk =
+        plan.usedMib() > machineMib
+            ? ", and under load it may still take %d MiB and be killed".formatted(plan.usedMib())
+            : "";
+    return Optional.of(
+        ("this machine or container has %d MiB of the %d MiB that a replica needs, so its index and"
+                + " block cache shrink to %d MiB%s; give it more")
+            .formatted(machineMib, plan.totalMib(), plan.state().offHeapBytes() >> 20, risk));
   }
 
   /** Why this JVM may take more than {@code plan}; empty if it cannot. */
@@ -73,7 +93,8 @@ public record JvmMemory(long heapBytes, long directBytes, long machineBytes) {
   }
 
   private void require(MemoryPlan plan, String who) {
-    if (machineBytes >> 20 < plan.totalMib()) {
+    // A machine that is sold with this much memory has less, because its kernel keeps some.
+    if (machineBytes >> 20 < plan.totalMib() / 4 * 3) {
       throw new ConfigRefused(
           "%s needs %d MiB of memory, and this machine or container has %d MiB; give it more"
               .formatted(who, plan.totalMib(), machineBytes >> 20));

@@ -10,8 +10,9 @@ import dev.ordinal.server.memory.MemoryLimits;
  * <p>Invariant: the parts fit into the total when all of them are at their limits at once.
  *
  * @param totalMib the most memory that the replica takes
+ * @param missingMib what the machine lacks of the total. The state's native caches give it up
  */
-public record MemoryPlan(long totalMib) {
+public record MemoryPlan(long totalMib, long missingMib) {
   /** Beyond this total, the JVM has enough: further memory goes to the state's native part. */
   private static final long JVM_GROWS_UNTIL_MIB = 4_096;
 
@@ -25,6 +26,13 @@ public record MemoryPlan(long totalMib) {
 
   /** The collector's tables take this fraction of the heap. */
   private static final int COLLECTOR_PART = 32;
+
+  /** With less, the memtables would be flushed all the time. */
+  private static final long STATE_OFF_HEAP_MIB_MIN = 24;
+
+  public MemoryPlan(long totalMib) {
+    this(totalMib, 0);
+  }
 
   public static MemoryPlan of(Profile profile) {
     return new MemoryPlan(profile.memoryMib());
@@ -53,8 +61,16 @@ public record MemoryPlan(long totalMib) {
 
   /** The state gets up to 3/8 of the heap, and what the other parts leave outside it. */
   public StateMemory state() {
-    long offHeapMib = totalMib - heapMaxMib() - directMib() - overheadMib();
-    return StateMemory.of((heapMaxMib() << 20) / 8 * 3, offHeapMib << 20);
+    return StateMemory.of((heapMaxMib() << 20) / 8 * 3, (usedMib() - besideStateMib()) << 20);
+  }
+
+  /** The sum of all parts, once the caches have given up as much as they can. */
+  long usedMib() {
+    return Math.max(totalMib - missingMib, besideStateMib() + STATE_OFF_HEAP_MIB_MIN);
+  }
+
+  private long besideStateMib() {
+    return heapMaxMib() + directMib() + overheadMib();
   }
 
   /** The largest plan up to this one that {@code jvm} can hold, but at least {@code least}. */

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class JvmMemoryTest {
@@ -24,11 +25,35 @@ class JvmMemoryTest {
     assertRefused(jvm(2048, 256, 4096), 8192L, "container has 4096 MiB; give less");
   }
 
+  @ParameterizedTest
+  @CsvSource({"SMALL, 470", "SMALL, 488", "SMALL, 511", "LARGE, 1960"})
+  void theCachesShrinkToFitAMachineSomewhatBelowTheLeast(Profile profile, long machineMib) {
+    MemoryPlan least = MemoryPlan.of(profile);
+    JvmMemory jvm = jvm(least.heapMaxMib(), least.directMib(), machineMib);
+    for (Long asked : Arrays.asList(null, least.totalMib())) {
+      MemoryPlan plan = jvm.plan(profile, asked, least.totalMib());
+      long cacheMib = plan.state().offHeapBytes() / MIB;
+
+      assertThat(plan.heapMaxMib() + plan.directMib() + plan.overheadMib() + cacheMib)
+          .isEqualTo(machineMib);
+      assertThat(plan.clients()).isEqualTo(least.clients());
+      assertThat(jvm.excess(plan)).isEmpty();
+      assertThat(jvm.shortage(plan).orElseThrow())
+          .contains("has %d MiB of the %d MiB".formatted(machineMib, least.totalMib()))
+          .endsWith("shrink to %d MiB; give it more".formatted(cacheMib));
+    }
+  }
+
   @Test
-  void aReplicaNeverPlansForMoreThanItsContainerHas() {
+  void aMachineThatTheCachesCannotFitIsNamedAndAFarSmallerOneIsRefused() {
+    JvmMemory small = jvm(240, 48, 384);
+    assertThat(small.shortage(small.plan(Profile.SMALL, null, 512)).orElseThrow())
+        .contains("shrink to 24 MiB", "may still take 440 MiB");
+    JvmMemory enough = jvm(240, 48, 512);
+    assertThat(enough.shortage(enough.plan(Profile.SMALL, null, 512))).isEmpty();
     for (Long asked : Arrays.asList(null, 512L)) {
-      assertThatThrownBy(() -> jvm(240, 48, 511).plan(Profile.SMALL, asked, 512))
-          .hasMessageContainingAll("needs 512 MiB", "container has 511 MiB; give it more");
+      assertThatThrownBy(() -> jvm(240, 48, 383).plan(Profile.SMALL, asked, 512))
+          .hasMessageContainingAll("needs 512 MiB", "container has 383 MiB; give it more");
     }
     assertThatThrownBy(() -> jvm(320, 48, 512).plan(Profile.SMALL, 640L, 0))
         .hasMessageContaining("container has 512 MiB; give less");
