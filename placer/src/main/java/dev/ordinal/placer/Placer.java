@@ -109,6 +109,14 @@ public final class Placer {
     orphans.setTime(millis);
   }
 
+  /**
+   * Changes the limit on its memory. Beyond it, new calls are refused at once. From a quarter more,
+   * the next upkeep also refuses the costliest of the waiting calls.
+   */
+  public void setBytesMax(long bytes) {
+    calls.setBytesMax(bytes);
+  }
+
   /** Begins a stream, and closes the client's earlier one. A client without an ID gets one. */
   public Client open(Client.Name name, Object credentials, List<Key> prefixes, Return from) {
     Client.Name known =

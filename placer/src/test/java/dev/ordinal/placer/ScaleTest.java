@@ -128,6 +128,34 @@ class ScaleTest {
   }
 
   @Test
+  void aLowerLimitShedsTheCostliestWaitingCallsAndAHigherOneAdmitsThemAgain() {
+    store.createMachines(2, "cpu=8");
+    store.allocate("old", "cpu=8", "node/0");
+    Leader leader = new Leader(store, 1, 4 * BYTES_MAX);
+    Caller greedy = leader.connect("ann");
+    Caller modest = leader.connect("bob");
+    long waiting = modest.place(task("task/waits", "cpu=2").on(List.of("node/0")).waiting());
+    IntStream.range(0, 2_000)
+        .forEach(i -> greedy.place(task("task/" + i, "cpu=1").on(List.of("node/0")).waiting()));
+    leader.settle();
+    assertThat(greedy.unanswered()).isEqualTo(2_000);
+
+    leader.placer.setBytesMax(BYTES_MAX / 4);
+    long refused = greedy.place(task("task/new", "cpu=1"));
+    leader.pass(2_000);
+    assertThat(greedy.status(refused)).isEqualTo(OVERLOADED);
+    assertThat(greedy.status(1)).isEqualTo(OVERLOADED);
+    assertThat(modest.status(waiting)).isNull();
+    assertThat(leader.placer.figures().bytes()).isLessThan(BYTES_MAX / 4);
+
+    leader.placer.setBytesMax(4 * BYTES_MAX);
+    IntStream.range(0, 2_000)
+        .forEach(i -> greedy.place(task("task/" + i, "cpu=1").on(List.of("node/0")).waiting()));
+    leader.pass(2_000);
+    assertThat(greedy.unanswered()).isEqualTo(2_000);
+  }
+
+  @Test
   void aPrefixThatExceedsTheMemoryIsDroppedWithItsCalls() {
     store.createMachines(5_000, "cpu=1");
     store.createPool("small/a", "cpu=1");

@@ -11,15 +11,19 @@ final class Budget {
   private static final int WAITING_EIGHTHS = 7;
   private static final int IDENTITY_EIGHTHS = 5;
 
-  private final long bytesMax;
   private final LongSupplier otherBytes;
   private final Map<String, Long> waitingByIdentity = new HashMap<>();
+  private long bytesMax;
   private long callBytes;
 
   /** {@code otherBytes}: of the pools, the indexes and the lines. */
   Budget(long bytesMax, LongSupplier otherBytes) {
     this.bytesMax = bytesMax;
     this.otherBytes = otherBytes;
+  }
+
+  void setBytesMax(long bytes) {
+    bytesMax = bytes;
   }
 
   long bytes() {

@@ -85,6 +85,10 @@ public final class Calls {
     lastTurn = Math.max(lastTurn, slot << TURNS_PER_SLOT_BITS);
   }
 
+  public void setBytesMax(long bytes) {
+    budget.setBytesMax(bytes);
+  }
+
   long now() {
     return now;
   }

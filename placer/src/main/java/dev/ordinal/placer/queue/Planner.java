@@ -302,15 +302,16 @@ public final class Planner {
       return;
     }
     Map<Line, Long> costs = new LinkedHashMap<>();
-    victims.forEach(
-        line -> costs.put(line, line.bytes() + new Fitting(pools, line.gang()).bytesOfIndexes()));
+    for (Line line : victims) {
+      long callBytes = line.calls.stream().mapToLong(call -> call.bytes).sum();
+      costs.put(line, callBytes + line.bytes() + new Fitting(pools, line.gang()).bytesOfIndexes());
+    }
     for (Line line :
         costs.keySet().stream()
             .sorted(Comparator.comparingLong(each -> -costs.getOrDefault(each, 0L)))
             .toList()) {
       if (excess > 0) {
-        excess -=
-            costs.getOrDefault(line, 0L) + line.calls.stream().mapToLong(call -> call.bytes).sum();
+        excess -= costs.getOrDefault(line, 0L);
         refuse(line);
       }
     }

@@ -7,7 +7,8 @@ import dev.ordinal.server.memory.MemoryLimits;
  * Divides the memory of a replica. No verdict depends on it, so the replicas of a store may differ.
  * The launcher gives the JVM a heap of up to {@link #heapMaxMib}, and {@link #directMib}.
  *
- * <p>Invariant: the parts fit into the total when all of them are at their limits at once.
+ * <p>Invariant: the heap and the parts outside it fit into the total when all are at their limits.
+ * The limits within the heap add up to more than the heap, so the placer yields to the others.
  *
  * @param totalMib the most memory that the replica takes
  * @param missingMib what the machine lacks of the total. The state's native caches give it up
@@ -23,6 +24,12 @@ public record MemoryPlan(long totalMib, long missingMib) {
 
   /** The memtables and the write batch of the log. */
   private static final long LOG_MIB = 16;
+
+  /** The records that the journal keeps for subscribers. */
+  private static final long RECENT_RECORDS_MIB = 16;
+
+  /** The transactions that one event loop has yet to check. */
+  private static final long UNCHECKED_MIB = 8;
 
   /** The collector's tables take this fraction of the heap. */
   private static final int COLLECTOR_PART = 32;
@@ -88,9 +95,20 @@ public record MemoryPlan(long totalMib, long missingMib) {
     return new MemoryPlan(low);
   }
 
-  /** The most heap that the placer may hold. */
-  public long placerBytes() {
-    return (Math.min(totalMib, JVM_GROWS_UNTIL_MIB) << 20) / 32 * 5;
+  /** The most heap of the write buffer, the recent records, and the unchecked transactions. */
+  public long bufferBytes(int clientThreads) {
+    StateMemory state = state();
+    long others = RECENT_RECORDS_MIB + clientThreads * UNCHECKED_MIB;
+    return state.heapBytes() - state.cacheBytes() + (others << 20);
+  }
+
+  /**
+   * The most heap that the placer may hold while the other parts take {@code otherBytes}. It leaves
+   * an eighth of the heap to the collector, but keeps an eighth of its own limit to go on placing.
+   */
+  public long placerBytes(long otherBytes) {
+    long most = (Math.min(totalMib, JVM_GROWS_UNTIL_MIB) << 20) / 32 * 5;
+    return Math.clamp((heapMaxMib() << 20) / 8 * 7 - otherBytes, most / 8, most);
   }
 
   /** The memory limits for client connections. */

@@ -1,5 +1,7 @@
 package dev.ordinal.server.rpc;
 
+import dev.ordinal.journal.Journal;
+import dev.ordinal.journal.state.HeapUse;
 import dev.ordinal.proto.admin.v1.AccessGrpc;
 import dev.ordinal.proto.admin.v1.AdminGrpc;
 import dev.ordinal.proto.store.v1.CommitReplyFrame;
@@ -10,7 +12,9 @@ import dev.ordinal.proto.store.v1.StoreGrpc;
 import dev.ordinal.server.api.StoreApi;
 import dev.ordinal.server.auth.Authorizer;
 import dev.ordinal.server.commit.CommitPipeline;
+import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.error.LeaderHints;
+import dev.ordinal.server.memory.Ledger;
 import dev.ordinal.server.read.HotKeyQueue;
 import dev.ordinal.server.replica.StoreReplica;
 import dev.ordinal.server.rpc.admin.AdminService;
@@ -47,6 +51,7 @@ import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /** Routes each gRPC method for clients to its handler. */
 public final class ClientServices {
@@ -64,12 +69,14 @@ public final class ClientServices {
    * The threads that the services use.
    *
    * @param timer times out waiting reads
+   * @param connections the memory of the clients' connections
    * @param failStop stops the process at the first storage error
    */
   public record Threads(
       ReadPool pool,
       FeedThread feed,
       ScheduledExecutorService timer,
+      Ledger connections,
       Consumer<RuntimeException> failStop) {}
 
   public ClientServices(
@@ -88,7 +95,22 @@ public final class ClientServices {
     this.commits = commits;
     Replies replies = new Replies(threads.failStop);
     this.backend = new RpcCall.Backend(store, access, leaders, threads.pool, replies);
-    this.placer = new PlacerHost(backend, replica, facts.config().memory().placerBytes());
+    this.placer = new PlacerHost(backend, replica, placerBytes(replica.journal(), facts, threads));
+  }
+
+  /** The placer yields to the others: replicated state cannot, and connections would be closed. */
+  private static LongSupplier placerBytes(Journal journal, ReplicaFacts facts, Threads threads) {
+    ServerConfig config = facts.config();
+    long reserved =
+        config.memory().bufferBytes(config.clientThreads())
+            + config.consensus().queue().bytesMax()
+            + journal.head().horizon().limits().bytesMax();
+    return () -> {
+      HeapUse state = journal.heapUse();
+      long stateBytes = state.leaseBytes() + state.sessionBytes() + state.poolCacheBytes();
+      long clientBytes = threads.connections.heapBytes() + threads.feed.pools().bytes();
+      return config.memory().placerBytes(reserved + stateBytes + clientBytes);
+    };
   }
 
   /** It has a thread, so its owner must close it. */

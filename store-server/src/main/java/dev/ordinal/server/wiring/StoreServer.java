@@ -351,7 +351,7 @@ public final class StoreServer implements AutoCloseable {
     FeedThread feed =
         opened(
             new FeedThread(limits.subscribersMax(), config.processors(), outbound, this::failed));
-    return new ClientServices.Threads(pool, feed, loops.timer(), this::failed);
+    return new ClientServices.Threads(pool, feed, loops.timer(), outbound.memory(), this::failed);
   }
 
   private Listener clientPort(ClientServices own) {

@@ -3,7 +3,9 @@ package dev.ordinal.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordinal.journal.state.LeaseBounds;
 import dev.ordinal.journal.store.StateMemory;
+import dev.ordinal.server.rpc.subscribe.PoolFeed;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -13,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class JvmMemoryTest {
   private static final long MIB = 1 << 20;
+  private static final long SESSIONS_AND_POOL_CACHE_BYTES = (32 + 8) * MIB;
 
   @Test
   void tooLittleMemoryIsRefusedWithWhatToType() {
@@ -90,13 +93,51 @@ class JvmMemoryTest {
   void theLimitsOfAllPartsTogetherAreTheTotal(long totalMib) {
     MemoryPlan plan = new MemoryPlan(totalMib);
     StateMemory state = plan.state();
-    long clientBytes = plan.clients().heapBytesMax();
 
     assertThat(plan.heapMaxMib() + plan.directMib() + plan.overheadMib())
         .isEqualTo(totalMib - state.offHeapBytes() / MIB);
     assertThat(plan.clients().unsentBytesMax()).isLessThan(plan.directMib() * MIB);
-    assertThat(state.heapBytes() - state.cacheBytes() + plan.placerBytes() + clientBytes)
-        .isLessThan(plan.heapMaxMib() * MIB * 7 / 8);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SMALL, 512", "SMALL, 640", "SMALL, 2048", "LARGE, 2048", "LARGE, 16384"})
+  void thePlacerYieldsToTheOtherPartsOfTheHeap(Profile profile, long totalMib) {
+    MemoryPlan plan = new MemoryPlan(totalMib);
+    long heap = plan.heapMaxMib() * MIB;
+    long least = plan.placerBytes(heap);
+    assertThat(plan.placerBytes(reserved(plan, profile, 2))).isEqualTo(8 * least);
+
+    long reserved = reserved(plan, profile, 256);
+    long clients = plan.clients().heapBytesMax() + PoolFeed.BYTES_MAX;
+    assertThat(reserved + replicated(profile) + least).isLessThan(heap);
+    assertThat(reserved + clients + least).isLessThan(heap);
+    for (long others = reserved; others + least <= heap / 8 * 7; others += MIB) {
+      assertThat(others + plan.placerBytes(others)).isLessThanOrEqualTo(heap / 8 * 7);
+    }
+  }
+
+  /** The manual names these sizes. */
+  @ParameterizedTest
+  @CsvSource({"SMALL, 1024", "LARGE, 3072"})
+  void aLargerHeapHoldsAllPartsAtTheirLimitsAtOnce(Profile profile, long leastMib) {
+    for (long totalMib = leastMib; totalMib <= 4_096; totalMib += 128) {
+      MemoryPlan plan = new MemoryPlan(totalMib);
+      long clients = plan.clients().heapBytesMax() + PoolFeed.BYTES_MAX;
+      long others = reserved(plan, profile, 256) + replicated(profile) + clients;
+      assertThat(others + plan.placerBytes(others))
+          .as("%d MiB", totalMib)
+          .isLessThanOrEqualTo(plan.heapMaxMib() * MIB / 8 * 7);
+    }
+  }
+
+  private static long reserved(MemoryPlan plan, Profile profile, int processors) {
+    return plan.bufferBytes(plan.clientThreads(processors))
+        + ServerConfig.Consensus.DEFAULT.queue().bytesMax()
+        + profile.horizon().bytesMax();
+  }
+
+  private static long replicated(Profile profile) {
+    return LeaseBounds.of(profile.horizon()).bytesMax() + SESSIONS_AND_POOL_CACHE_BYTES;
   }
 
   @Test

@@ -29,6 +29,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +46,7 @@ public final class PlacerHost implements AutoCloseable {
 
   final RpcCall.Backend backend;
   final StoreReplica replica;
-  final long bytesMax;
+  final LongSupplier bytesMax;
 
   /** Of all terms. A new one begins only when no earlier one can commit any more. */
   long commitsUnderWay;
@@ -66,8 +67,8 @@ public final class PlacerHost implements AutoCloseable {
   /** The arguments of {@link Placer#takeOver}. */
   record Takeover(long order, long beganAt) {}
 
-  /** {@code bytesMax}: of the placer's pools, indexes and calls together. */
-  public PlacerHost(RpcCall.Backend backend, StoreReplica replica, long bytesMax) {
+  /** {@code bytesMax}: of the placer's pools, indexes and calls together. Each turn asks anew. */
+  public PlacerHost(RpcCall.Backend backend, StoreReplica replica, LongSupplier bytesMax) {
     this.backend = backend;
     this.replica = replica;
     this.bytesMax = bytesMax;

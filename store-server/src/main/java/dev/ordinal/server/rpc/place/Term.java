@@ -80,7 +80,8 @@ final class Term {
     long order = store.lastOrder();
     this.records = store.subscribe(Selection.EVERYTHING, OptionalLong.of(order), host::onCommit);
     Placer.Source source = new Placer.Source(store.snapshots(), this::recordsAfter, order);
-    this.placer = new Placer(source, ThreadLocalRandom.current().nextLong(), host.bytesMax);
+    long seed = ThreadLocalRandom.current().nextLong();
+    this.placer = new Placer(source, seed, host.bytesMax.getAsLong());
     this.leases = new NamedLeases(host.replica.journal());
     this.intake = new Intake(placer, host.backend.access(), leases);
     if (takeover != null && now < takeover.beganAt() + Placer.TAKEOVER_MILLIS) {
@@ -129,6 +130,7 @@ final class Term {
   long turn(long millis) {
     now = millis;
     placer.setTime(now, host.replica.progress().slots().value());
+    placer.setBytesMax(host.bytesMax.getAsLong());
     List.copyOf(attended).forEach(this::read);
     // After the frames, so that a call sees each commit that its client has heard of.
     long last = store.lastOrder();
