@@ -16,8 +16,8 @@ x-replica: &replica
   # Docker restarts a replica after every exit code. After one that needs a person (docs/operate/restarts.md), this waits until
   # `docker compose restart`, unhealthy, with the reason at the end of its log.
   entrypoint: [/ordinal/config/supervise]
-  # The least that a replica needs. It fits itself into this limit.
-  mem_limit: 512m
+  # See docs/operate/start-a-store.md#the-memory-limit.
+  mem_limit: 640m
 
 services:
   replica-1:

@@ -221,7 +221,7 @@ spec:
             periodSeconds: 5
           resources:
             limits:
-              memory: 512Mi
+              memory: 640Mi
             requests:
               cpu: 500m
               memory: 512Mi

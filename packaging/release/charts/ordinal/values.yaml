@@ -29,7 +29,7 @@ storage:
 
 resources:
   requests: {cpu: 500m, memory: 512Mi}
-  limits: {memory: 512Mi}
+  limits: {memory: 640Mi}
 priorityClassName: ""
 nodeSelector: {}
 tolerations: []
