@@ -142,8 +142,11 @@ final class CompareOptions {
       names = "--memory",
       paramLabel = "MIB",
       converter = Grammar.LongMebibytes.class,
-      description = "Memory of each replica of Ordinal, as for the verb server, such as 2GiB.")
-  private @Nullable Long memory;
+      defaultValue = "640",
+      description =
+          "Memory of each replica of Ordinal, as for the verb server, such as 2GiB"
+              + " (default: ${DEFAULT-VALUE}).")
+  private long memory;
 
   @Within(min = 1_000, max = 10_000_000)
   @Option(
@@ -409,7 +412,7 @@ final class CompareOptions {
         roundTripMillis);
   }
 
-  private @Nullable String memoryText() {
-    return memory == null ? null : memory + "MiB";
+  private String memoryText() {
+    return memory + "MiB";
   }
 }
