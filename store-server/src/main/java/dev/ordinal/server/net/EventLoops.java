@@ -10,7 +10,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
@@ -143,7 +142,7 @@ public final class EventLoops implements AutoCloseable {
     NettyChannelBuilder builder =
         NettyChannelBuilder.forTarget(target(to))
             .eventLoopGroup(group)
-            .channelType(NioSocketChannel.class)
+            .channelFactory(OntoHeap::socket, InetSocketAddress.class)
             .directExecutor()
             .proxyDetector(_ -> null)
             .withOption(ChannelOption.ALLOCATOR, Buffers.ALL)

@@ -7,7 +7,6 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SslContext;
@@ -158,21 +157,6 @@ final class Handshake extends ByteToMessageDecoder {
     }
     if (timeout != null) {
       timeout.cancel(false);
-    }
-  }
-
-  /** BoringSSL decrypts into direct memory, but requests must wait where {@link Buffers} says. */
-  private static final class OntoHeap extends ChannelInboundHandlerAdapter {
-    @Override
-    public void channelRead(ChannelHandlerContext context, Object message) {
-      if (!(message instanceof ByteBuf decrypted && decrypted.isDirect())) {
-        context.fireChannelRead(message);
-        return;
-      }
-      int bytes = decrypted.readableBytes();
-      ByteBuf copy = context.alloc().ioBuffer(bytes).capacity(bytes).writeBytes(decrypted);
-      decrypted.release();
-      context.fireChannelRead(copy);
     }
   }
 }

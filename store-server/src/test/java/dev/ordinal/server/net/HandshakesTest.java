@@ -13,14 +13,19 @@ import dev.ordinal.server.certificate.CertificateSubject;
 import dev.ordinal.server.net.Handshakes.End;
 import dev.ordinal.server.testing.ForeignCertificate;
 import io.grpc.Attributes;
+import io.grpc.CallOptions;
 import io.grpc.Grpc;
+import io.grpc.HasByteBuffer;
 import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
 import io.grpc.ServerTransportFilter;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
+import io.grpc.stub.ClientCalls;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -225,6 +230,29 @@ class HandshakesTest {
         .contains("127.0.0.1");
     assertThat(NettyTls.grpcPeer(new TlsCredentials(files)).sessionContext().getClass().getName())
         .contains("OpenSsl");
+  }
+
+  @Test
+  void whatADialledPeerSendsWaitsOnTheHeap() {
+    startWithOwnAuthority();
+    ManagedChannel peer = loops.dial(clients, 99);
+    open.push(peer::shutdownNow);
+    var check = HealthGrpc.getCheckMethod();
+    var isDirect =
+        new MethodDescriptor.Marshaller<Boolean>() {
+          @Override
+          public InputStream stream(Boolean value) {
+            throw new UnsupportedOperationException();
+          }
+
+          @Override
+          public Boolean parse(InputStream reply) {
+            return Objects.requireNonNull(((HasByteBuffer) reply).getByteBuffer()).isDirect();
+          }
+        };
+    var method = check.toBuilder(check.getRequestMarshaller(), isDirect).build();
+    var request = HealthCheckRequest.getDefaultInstance();
+    assertThat(ClientCalls.blockingUnaryCall(peer, method, CallOptions.DEFAULT, request)).isFalse();
   }
 
   @Test
