@@ -24,12 +24,17 @@ import io.grpc.health.v1.HealthGrpc;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.stub.ClientCalls;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.netty.handler.ssl.util.LazyX509Certificate;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.security.Principal;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -39,9 +44,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.X509KeyManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -219,6 +228,59 @@ class HandshakesTest {
     Socket caller = callersSaying(unknownMessage, 1).getFirst();
     assertThat(caller.getInputStream().readAllBytes()).startsWith(ALERT_RECORD);
     assertThat(handshakes.ended(End.FAILED)).isOne();
+  }
+
+  @Test
+  void aMalformedCertificateInTheChainFailsTheHandshake() throws Exception {
+    startWithOwnAuthority();
+    ForeignCertificate alice = ForeignCertificate.of("CN=alice").signedBy(null);
+    byte[] emptySequence = {0x30, 0};
+    X509Certificate[] chain = {alice.certificate(), new LazyX509Certificate(emptySequence)};
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(
+        new KeyManager[] {new Showing(alice.keys().getPrivate(), List.of(chain))},
+        InsecureTrustManagerFactory.INSTANCE.getTrustManagers(),
+        null);
+    var caller =
+        (SSLSocket) context.getSocketFactory().createSocket(clients.host(), clients.port());
+    open.push(caller);
+    caller.startHandshake();
+
+    await().until(() -> handshakes.ended(End.FAILED) == 1);
+    call(client(files));
+  }
+
+  /** Shows a chain that no key store would accept. */
+  private record Showing(PrivateKey key, List<X509Certificate> chain) implements X509KeyManager {
+    @Override
+    public String chooseClientAlias(String[] keyTypes, Principal[] issuers, Socket socket) {
+      return "only";
+    }
+
+    @Override
+    public X509Certificate[] getCertificateChain(String alias) {
+      return chain.toArray(X509Certificate[]::new);
+    }
+
+    @Override
+    public PrivateKey getPrivateKey(String alias) {
+      return key;
+    }
+
+    @Override
+    public String[] getClientAliases(String keyType, Principal[] issuers) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public String[] getServerAliases(String keyType, Principal[] issuers) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public String chooseServerAlias(String keyType, Principal[] issuers, Socket socket) {
+      throw new UnsupportedOperationException();
+    }
   }
 
   @Test
