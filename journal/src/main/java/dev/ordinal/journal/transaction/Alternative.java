@@ -57,15 +57,6 @@ public record Alternative(List<Guard> guards, List<Operation> operations) {
     return pools;
   }
 
-  /** The number of the rows whose time to live it extends. */
-  int extensions() {
-    int rows = 0;
-    for (int i = 0; i < operations.size(); i++) {
-      rows += operations.get(i) instanceof Operation.Extend ? 1 : 0;
-    }
-    return rows;
-  }
-
   /** The number of the labels that it sets on pools or removes. */
   int poolLabels() {
     int labels = 0;

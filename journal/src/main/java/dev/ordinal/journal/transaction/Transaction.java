@@ -1,5 +1,6 @@
 package dev.ordinal.journal.transaction;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -100,19 +101,24 @@ public record Transaction(
     }
   }
 
-  /** How many of its writes keep a value, and so write bytes that the transaction does not hold. */
-  public int keptValues() {
-    int kept = 0;
-    for (Step step : Step.all(steps)) {
-      kept += step instanceof Step.Update update && update.value() == null ? 1 : 0;
-      kept += step instanceof Operation.Extend ? 1 : 0;
-    }
+  /** The rows whose values it may write again. It does not hold these values. */
+  public List<Key> keptValues() {
+    List<Key> kept = new ArrayList<>();
+    Step.all(steps).forEach(step -> addIfKept(step, kept));
     for (Group group : groups) {
-      for (int i = 0; i < group.alternatives().size(); i++) {
-        kept += group.alternatives().get(i).extensions();
+      for (Alternative alternative : group.alternatives()) {
+        alternative.operations().forEach(operation -> addIfKept(operation, kept));
       }
     }
     return kept;
+  }
+
+  private static void addIfKept(Step step, List<Key> kept) {
+    if (step instanceof Step.Update update && update.value() == null) {
+      kept.add(update.key());
+    } else if (step instanceof Operation.Extend extension) {
+      kept.add(extension.key());
+    }
   }
 
   /** How many pools its demands and changes may write. It holds only their keys. */

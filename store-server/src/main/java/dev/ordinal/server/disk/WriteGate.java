@@ -10,6 +10,7 @@ import dev.ordinal.server.quota.DiskSpace;
 import dev.ordinal.server.quota.StoreDisks;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
@@ -30,6 +31,9 @@ public final class WriteGate {
 
   /** Bytes admitted during this many polls may be missing from the members' reports. */
   private static final int UNREPORTED_POLLS = 5;
+
+  /** Guesses at the size of kept values may take this fraction of the space for writes. */
+  private static final int GUESSED_SHARE = 16;
 
   private final AtomicLong admittedBytes = new AtomicLong();
   private final LongAdder refused = new LongAdder();
@@ -108,7 +112,8 @@ public final class WriteGate {
   /**
    * Counts {@code transaction}, which is encoded in {@code bytes}, if it may enter the log.
    *
-   * @param rows returns the header of a key's current version. It is asked only near the quota
+   * @param rows returns the header of a key's current version. It is asked only near the quota, or
+   *     while many values are kept
    */
   public Entry admit(
       Transaction transaction, int bytes, Function<Key, @Nullable VersionHeader> rows) {
@@ -125,8 +130,9 @@ public final class WriteGate {
             || (isDelete && taken < room.forDeletes())
             || (isPoolChange && Math.max(taken, recorded) < room.forPoolChanges());
     if (hasRoom && !(isFull && room.isCompacting())) {
-      admittedBytes.addAndGet(
-          bytes + RECORD_BYTES + keptBytesMax(transaction) + poolBytesMax(transaction));
+      long kept =
+          keptBytes(transaction.keptValues(), room.forWrites() / GUESSED_SHARE - taken, rows);
+      admittedBytes.addAndGet(bytes + RECORD_BYTES + kept + poolBytesMax(transaction));
       return Entry.ADMITTED;
     }
     if (!isFull
@@ -143,10 +149,22 @@ public final class WriteGate {
     return Math.min(transaction.namedPools() * POOL_ROW_BYTES, Limits.POOL_WRITE_BYTES_MAX);
   }
 
-  /** A value that an update keeps is written again, and its size is not known yet. */
-  private static long keptBytesMax(Transaction transaction) {
-    return Math.min(
-        (long) transaction.keptValues() * Limits.STANDARD.valueBytesMax(),
-        Evaluation.KEPT_BYTES_MAX);
+  /**
+   * A kept value is written again. Guessing the largest size saves reading the row, but too many
+   * guesses would delay other writes.
+   */
+  private static long keptBytes(
+      List<Key> kept, long guessMax, Function<Key, @Nullable VersionHeader> rows) {
+    long guess =
+        Math.min((long) kept.size() * Limits.STANDARD.valueBytesMax(), Evaluation.KEPT_BYTES_MAX);
+    if (guess <= guessMax) {
+      return guess;
+    }
+    long bytes = 0;
+    for (Key key : kept) {
+      VersionHeader row = rows.apply(key);
+      bytes += row == null ? 0 : row.valueBytes();
+    }
+    return Math.min(bytes, guess);
   }
 }

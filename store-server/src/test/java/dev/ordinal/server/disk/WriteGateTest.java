@@ -3,6 +3,7 @@ package dev.ordinal.server.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.journal.pool.Amounts;
+import dev.ordinal.journal.record.KeyAge;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.record.VersionHeader;
@@ -11,6 +12,7 @@ import dev.ordinal.journal.transaction.Demand;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Operation;
+import dev.ordinal.journal.transaction.Step;
 import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.journal.transaction.Value;
@@ -22,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class WriteGateTest {
@@ -48,6 +51,23 @@ class WriteGateTest {
     assertThat(placements).isPositive().isLessThan(room >> 10);
     assertThat(resizes).isPositive().isLessThan(gate().space().room().forPoolChanges() >> 10);
     assertThat(puts).isGreaterThan(room >> 8);
+  }
+
+  @Test
+  void aKeptValueCountsByItsSize() {
+    long room = gate().space().room().forWrites();
+
+    for (Transaction keeping :
+        List.of(
+            Transaction.blind(List.of(new Operation.Extend(KEY, 1_000, true))),
+            Transaction.conditional(List.of(new Step.Update(KEY, null, Tenure.FOREVER))))) {
+      assertThat(admitted(keeping, rowOf(16))).isGreaterThan(room >> 8);
+      assertThat(admitted(keeping, rowOf(1 << 16))).isBetween(room >> 17, (room >> 16) + 1);
+    }
+  }
+
+  private static VersionHeader rowOf(int valueBytes) {
+    return new VersionHeader(1, KeyAge.UNKNOWN, Version.NO_LEASE, valueBytes, List.of());
   }
 
   @Test
@@ -131,9 +151,12 @@ class WriteGateTest {
 
   /** How often a new gate admits it before the disks are measured again. */
   private long admitted(Operation operation) {
+    return admitted(Transaction.blind(List.of(operation)), null);
+  }
+
+  private long admitted(Transaction transaction, @Nullable VersionHeader row) {
     WriteGate gate = gate();
-    Transaction transaction = Transaction.blind(List.of(operation));
-    return Stream.generate(() -> gate.admit(transaction, COMMAND_BYTES, _ -> null))
+    return Stream.generate(() -> gate.admit(transaction, COMMAND_BYTES, _ -> row))
         .limit(DISK_BYTES / COMMAND_BYTES)
         .takeWhile(WriteGate.Entry.ADMITTED::equals)
         .count();
