@@ -3,14 +3,17 @@ package dev.ordinal.journal.state;
 import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.Expiry;
 import dev.ordinal.journal.record.VersionHeader;
+import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.validation.CurrentState;
 import dev.ordinal.journal.validation.LeaseCleanup;
 import dev.ordinal.journal.validation.Write;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -107,31 +110,71 @@ final class Expiries {
     return front.higher(last);
   }
 
-  /** The due rows in the order of their deadlines, up to the limits of one tick. */
-  LeaseCleanup due(long clockMillis, CurrentState present) {
-    LeaseCleanup cleanup = new LeaseCleanup();
-    long keyBytes = 0;
-    int allocations = 0;
-    long poolBytes = 0;
-    Expiry row = Expiry.FIRST;
-    for (int rows = 0; rows < Math.min(ROWS_PER_TICK_MAX, capacity.leaseKeysMax()); rows++) {
-      row = next(row);
-      if (row == null || dueAt(row) > clockMillis) {
-        break;
+  /**
+   * The due rows in the order of their deadlines, up to the limits of one tick. If the last tick
+   * has left a backlog, the rows that have become due since get half of these limits first.
+   */
+  LeaseCleanup due(long lastMillis, long clockMillis, CurrentState present) {
+    Batch batch = new Batch(clockMillis, present);
+    if (firstDue() <= lastMillis) {
+      Expiry since = new Expiry(lastMillis + 1 - Clock.LAG_MILLIS_MAX, Key.EMPTY);
+      for (Expiry row : inSlot.over(stored::expiries).first(since, rowsMax() / 2 + 1)) {
+        if (!batch.add(row, 2)) {
+          break;
+        }
       }
-      keyBytes += row.key().length();
-      allocations += headerOf(row, present).state().allocations().size();
-      poolBytes += LeaseCleanup.poolBytesOf(row.key(), present);
-      boolean fits =
-          keyBytes <= capacity.leaseKeyBytesMax()
-              && allocations <= Limits.LEASE_ALLOCATIONS_MAX
-              && poolBytes <= Limits.POOL_WRITE_BYTES_MAX;
-      if (!fits && rows > 0) {
-        break;
-      }
-      cleanup.delete(row.key());
     }
+    Expiry row = next(Expiry.FIRST);
+    while (row != null && batch.add(row, 1)) {
+      row = next(row);
+    }
+    LeaseCleanup cleanup = new LeaseCleanup();
+    batch.keys.forEach(cleanup::delete);
     return cleanup;
+  }
+
+  private int rowsMax() {
+    return Math.min(ROWS_PER_TICK_MAX, capacity.leaseKeysMax());
+  }
+
+  /** The rows that one tick deletes. */
+  private final class Batch {
+    private final long clockMillis;
+    private final CurrentState present;
+    private final Set<Key> keys = new LinkedHashSet<>();
+    private long keyBytes;
+    private int allocations;
+    private long poolBytes;
+
+    Batch(long clockMillis, CurrentState present) {
+      this.clockMillis = clockMillis;
+      this.present = present;
+    }
+
+    /** Adds a due row within {@code 1 / parts} of the limits. Returns whether the batch has it. */
+    boolean add(Expiry row, int parts) {
+      Key key = row.key();
+      if (keys.contains(key)) {
+        return true;
+      }
+      if (dueAt(row) > clockMillis) {
+        return false;
+      }
+      int moreAllocations = headerOf(row, present).state().allocations().size();
+      long morePoolBytes = LeaseCleanup.poolBytesOf(key, present);
+      boolean fits =
+          keys.size() < rowsMax() / parts
+              && keyBytes + key.length() <= capacity.leaseKeyBytesMax() / parts
+              && allocations + moreAllocations <= Limits.LEASE_ALLOCATIONS_MAX / parts
+              && poolBytes + morePoolBytes <= Limits.POOL_WRITE_BYTES_MAX / parts;
+      if (!fits && !keys.isEmpty()) {
+        return false;
+      }
+      keyBytes += key.length();
+      allocations += moreAllocations;
+      poolBytes += morePoolBytes;
+      return keys.add(key);
+    }
   }
 
   private static VersionHeader headerOf(Expiry row, CurrentState present) {

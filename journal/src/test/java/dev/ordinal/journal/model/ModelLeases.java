@@ -39,6 +39,7 @@ public final class ModelLeases {
   private boolean usesDeadlines;
   private final Map<Key, Long> deadlines = new TreeMap<>();
   private long clock;
+  private long lastClock;
 
   /** A lease that was renewed since the last tick has no deadline. */
   private static final class ModelLease {
@@ -138,6 +139,7 @@ public final class ModelLeases {
   }
 
   void settle(long now) {
+    lastClock = clock;
     clock = now;
     for (ModelLease lease : alive.values()) {
       if (lease.deadline == null) {
@@ -172,24 +174,37 @@ public final class ModelLeases {
     return end(ended);
   }
 
-  /** Ends the rows that are due. */
+  /** Ends the rows that are due. Behind a backlog, newly due ones get half of the limits first. */
   Gone expireRows() {
     NavigableSet<Key> keys = new TreeSet<>();
-    List<Key> due =
-        deadlines.entrySet().stream()
-            .filter(row -> row.getValue() + ROW_DELAY <= clock)
-            .sorted(Map.Entry.comparingByValue())
-            .limit(leaseKeysMax)
-            .map(Map.Entry::getKey)
-            .toList();
-    for (Key key : due) {
-      if (!keys.isEmpty() && bytes(keys) + key.length() > leaseKeyBytesMax) {
-        break;
-      }
-      keys.add(key);
-      deadlines.remove(key);
+    List<Key> backlog = dueRows(Long.MIN_VALUE, lastClock);
+    List<Key> recent = dueRows(lastClock, clock);
+    if (!backlog.isEmpty()) {
+      take(recent, 2, keys);
     }
+    take(dueRows(Long.MIN_VALUE, clock), 1, keys);
+    deadlines.keySet().removeAll(keys);
     return new Gone(keys, new TreeMap<>());
+  }
+
+  private List<Key> dueRows(long after, long through) {
+    return deadlines.entrySet().stream()
+        .filter(row -> row.getValue() + ROW_DELAY > after && row.getValue() + ROW_DELAY <= through)
+        .sorted(Map.Entry.comparingByValue())
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  private void take(List<Key> due, int parts, NavigableSet<Key> taken) {
+    for (Key key : due) {
+      boolean fits =
+          taken.size() < leaseKeysMax / parts
+              && bytes(taken) + key.length() <= leaseKeyBytesMax / parts;
+      if (!fits && !taken.isEmpty() && !taken.contains(key)) {
+        return;
+      }
+      taken.add(key);
+    }
   }
 
   Gone end(List<Long> ids) {

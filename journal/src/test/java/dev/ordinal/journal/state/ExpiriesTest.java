@@ -39,6 +39,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -83,6 +84,29 @@ final class ExpiriesTest {
     assertThat(store.leaseHeader(1)).as("a lease does not wait behind the rows").isNull();
     tick(0);
     assertThat(count()).isEqualTo(rows - 2 * Expiries.ROWS_PER_TICK_MAX);
+  }
+
+  @Test
+  void aBacklogAndTheRowsThatBecomeDueBehindItShareEachTick() {
+    apply(UPGRADE);
+    int batch = Expiries.ROWS_PER_TICK_MAX;
+    for (int from = 0; from < 4 * batch; from += batch / 2) {
+      commit(PoolStore.each(from, from + batch / 2, i -> put(i, i < 3 * batch ? 100 : 300)));
+    }
+    commit(submit(put(-1, 200), put(-2, 301)));
+    tick(LAG);
+    tick(100);
+
+    tick(100);
+    assertThat(store.header(row(-1))).as("due behind the backlog").isNull();
+    assertThat(count()).isEqualTo(2 * batch + 2);
+
+    tick(100);
+    assertThat(IntStream.range(3 * batch, 4 * batch).filter(i -> store.header(row(i)) == null))
+        .hasSize(batch / 2);
+    tick(0);
+    tick(0);
+    assertThat(store.existingIn(KeyRange.EVERYTHING, 9)).containsExactly(row(-2));
   }
 
   @Test
