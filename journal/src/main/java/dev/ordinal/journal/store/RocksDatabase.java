@@ -256,12 +256,7 @@ final class RocksDatabase implements StateDatabase {
   private Cursor cursor(StateFamily family, byte @Nullable [] end, boolean isBulk) {
     closeGuard.enter();
     try {
-      // The default family is always empty.
-      return new RocksCursor(
-          lacks(family) ? database.getDefaultColumnFamily() : handle(family),
-          end,
-          isBulk,
-          family == StateFamily.HOLDERS ? new TombstoneMeter(database) : null);
+      return new RocksCursor(family, end, isBulk);
     } catch (RuntimeException e) {
       closeGuard.leave();
       throw e;
@@ -272,14 +267,14 @@ final class RocksDatabase implements StateDatabase {
     private final @Nullable Slice bound;
     private final ReadOptions bounded = new ReadOptions();
     private final RocksIterator rows;
-    private final @Nullable TombstoneMeter formerHolders;
+    private final StateFamily family;
+    private final @Nullable TombstoneMeter tombstones;
 
-    private RocksCursor(
-        ColumnFamilyHandle family,
-        byte @Nullable [] end,
-        boolean isBulk,
-        @Nullable TombstoneMeter formerHolders) {
-      this.formerHolders = formerHolders;
+    private RocksCursor(StateFamily family, byte @Nullable [] end, boolean isBulk) {
+      // The default family is always empty.
+      ColumnFamilyHandle read = lacks(family) ? database.getDefaultColumnFamily() : handle(family);
+      this.family = family;
+      this.tombstones = family.isIndex() && !lacks(family) ? new TombstoneMeter(database) : null;
       if (isBulk) {
         bounded.setFillCache(false).setReadaheadSize(READAHEAD_BYTES);
       }
@@ -287,7 +282,7 @@ final class RocksDatabase implements StateDatabase {
       if (bound != null) {
         bounded.setIterateUpperBound(bound);
       }
-      rows = database.newIterator(family, bounded);
+      rows = database.newIterator(read, bounded);
     }
 
     @Override
@@ -332,8 +327,8 @@ final class RocksDatabase implements StateDatabase {
 
     @Override
     public void close() {
-      if (formerHolders != null && formerHolders.skipped() >= TombstoneMeter.SKIPPED_MAX) {
-        merger.requestHolderPurge();
+      if (tombstones != null && tombstones.skipped() >= TombstoneMeter.SKIPPED_MAX) {
+        merger.requestIndexPurge(family);
       }
       rows.close();
       bounded.close();

@@ -33,6 +33,11 @@ public enum StateFamily {
     return this == VALUES || this == HOLDERS || this == EXPIRIES;
   }
 
+  /** Whether its rows are small entries that come and go, and that readers scan in order. */
+  boolean isIndex() {
+    return this == HOLDERS || this == EXPIRIES;
+  }
+
   /** Its name on disk. */
   String label() {
     return name().toLowerCase(Locale.ROOT);

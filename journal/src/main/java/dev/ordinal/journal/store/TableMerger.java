@@ -5,12 +5,13 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,8 @@ final class TableMerger implements AutoCloseable {
   /** Purges that were requested and are not over. */
   private final AtomicInteger purges = new AtomicInteger();
 
-  private final AtomicBoolean isHolderPurgeWanted = new AtomicBoolean();
+  /** The indexes whose deleted entries slow down their readers. */
+  private final Set<StateFamily> cluttered = ConcurrentHashMap.newKeySet();
 
   private volatile @Nullable Exception failure;
 
@@ -92,9 +94,9 @@ final class TableMerger implements AutoCloseable {
     request();
   }
 
-  /** Starts a round that also drops the deleted entries of the index of holders. */
-  void requestHolderPurge() {
-    isHolderPurgeWanted.set(true);
+  /** Starts a round that also drops the deleted entries of {@code index}. */
+  void requestIndexPurge(StateFamily index) {
+    cluttered.add(index);
     request();
   }
 
@@ -128,9 +130,9 @@ final class TableMerger implements AutoCloseable {
           requestPurge();
         }
       }
-      if (isHolderPurgeWanted.get() && families.containsKey(StateFamily.HOLDERS)) {
-        files(StateFamily.HOLDERS).dropTombstones();
-        isHolderPurgeWanted.set(false);
+      for (StateFamily index : cluttered) {
+        files(index).dropTombstones();
+        cluttered.remove(index);
       }
       if (wanted > 0) {
         for (StateFamily family : OVERWRITTEN) {

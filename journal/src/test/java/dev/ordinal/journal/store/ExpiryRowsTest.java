@@ -1,0 +1,53 @@
+package dev.ordinal.journal.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.journal.record.Expiry;
+import dev.ordinal.journal.transaction.Key;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+
+/** The index of deadlines on disk. */
+class ExpiryRowsTest {
+  private static final int ROWS = TombstoneMeter.SKIPPED_MAX;
+
+  @TempDir private Path dir;
+
+  @Test
+  void readersSoonStopPassingTheRowsThatHaveEnded() throws RocksDBException {
+    try (RocksDatabase database = RocksDatabase.create(dir.resolve("state"), StateMemory.SMALL);
+        Options options = new Options().setCreateIfMissing(true);
+        RocksDB counting = RocksDB.open(options, dir.resolve("counting").toString())) {
+      change(database, ROWS, true);
+      change(database, ROWS, false);
+
+      assertThat(skippedByReading(database, counting)).isEqualTo(ROWS);
+      while (skippedByReading(database, counting) > 0) {
+        Thread.onSpinWait(); // until the compaction in the background has ended
+      }
+    }
+  }
+
+  /** RocksDB counts for each thread, across all databases. */
+  private static long skippedByReading(RocksDatabase database, RocksDB counting) {
+    TombstoneMeter meter = new TombstoneMeter(counting);
+    assertThat(ExpiryRows.first(database, Expiry.FIRST, 1)).isEmpty();
+    return meter.skipped();
+  }
+
+  private static void change(RocksDatabase database, int count, boolean isAdded) {
+    RowBatch rows = new RowBatch();
+    for (int i = 0; i < count; i++) {
+      ExpiryRows.change(new Expiry(i, key(i)), isAdded, rows);
+    }
+    database.write(rows);
+  }
+
+  private static Key key(int number) {
+    return Key.of("row/" + (ROWS + number));
+  }
+}
