@@ -98,7 +98,8 @@ public final class RocksStateStore extends RowStateStore {
   /** The size on disk, without unflushed changes. */
   public StateSize size() {
     StateSize size = files.size();
-    return new StateSize(size.fileBytes(), size.liveBytes() + referencedBytes());
+    return new StateSize(
+        size.fileBytes(), size.liveBytes() + referencedBytes(), size.expiryBytes());
   }
 
   @Override

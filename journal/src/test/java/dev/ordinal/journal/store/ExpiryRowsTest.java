@@ -39,6 +39,20 @@ class ExpiryRowsTest {
     return meter.skipped();
   }
 
+  @Test
+  void spaceIsReservedForTheRowsThatHaveYetToEnd() throws RocksDBException {
+    try (RocksDatabase database = RocksDatabase.create(dir.resolve("state"), StateMemory.SMALL)) {
+      change(database, ROWS, true);
+      database.flush();
+      long reserved = database.size().expiryBytes();
+      assertThat(reserved).isGreaterThan(3L * ROWS * key(0).length());
+
+      change(database, ROWS / 2, false);
+      database.flush();
+      assertThat(database.size().expiryBytes()).isEqualTo(reserved / 2);
+    }
+  }
+
   private static void change(RocksDatabase database, int count, boolean isAdded) {
     RowBatch rows = new RowBatch();
     for (int i = 0; i < count; i++) {

@@ -98,7 +98,7 @@ public final class DiskMonitor {
                 volume.freeBytes(),
                 state.fileBytes(),
                 folder.log().bytes(),
-                state.liveBytes(),
+                state.liveBytes() + state.expiryBytes(),
                 unflushed,
                 compactions.isAnnounced() || folder.journal().isCompacting())
             .after(measured);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param free available to the replica
  * @param state the files of the state
  * @param log the files of the consensus log
- * @param live the present keys and values, uncompressed
+ * @param live the present keys and values, uncompressed, and what their expiry will write
  * @param unflushed commands that are applied, but not yet in the files of the state
  * @param compacting whether it rewrites its live data, which takes the space that deletes need
  */
