@@ -1,5 +1,6 @@
 package dev.ordinal.journal.store;
 
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.store.StateRefused.Reason;
 import dev.ordinal.rocksdb.Trouble;
@@ -77,6 +78,20 @@ final class StateDirectory {
             .put(StateFamily.META, MetaBytes.GENERATIONS_ROW, generations.encode()));
     // Without the new format number, an older version would report the new family as damage.
     database.flush();
+  }
+
+  /**
+   * Raises the format in the same write as the head that needs it. If {@code rows} may create a
+   * family, the format goes ahead of them, or a crash could leave what older programs call damage.
+   */
+  static void raiseFormatIn(RowBatch rows, FeatureLevel level, StateDatabase database) {
+    StateOwner owner = MetaBytes.owner(required(database, MetaBytes.OWNER_ROW));
+    byte[] raised = MetaBytes.encode(owner, level);
+    if (rows.edits().stream().anyMatch(edit -> edit.family().isCreatedOnDemand())) {
+      database.write(new RowBatch().put(StateFamily.META, MetaBytes.OWNER_ROW, raised));
+    } else {
+      rows.put(StateFamily.META, MetaBytes.OWNER_ROW, raised);
+    }
   }
 
   /** Reads a metadata row that must exist. */

@@ -2,9 +2,18 @@ package dev.ordinal.journal.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.journal.Commands;
 import dev.ordinal.journal.record.Expiry;
+import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.settings.SettingsChange;
+import dev.ordinal.journal.state.StateMachine;
+import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.Operation;
+import dev.ordinal.journal.transaction.Tenure;
+import dev.ordinal.journal.transaction.Value;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.Options;
@@ -51,6 +60,33 @@ class ExpiryRowsTest {
       database.flush();
       assertThat(database.size().expiryBytes()).isEqualTo(reserved / 2);
     }
+  }
+
+  /** Release 0.9.0 would report the family as damage, unless the format tells it to stop. */
+  @Test
+  void theFormatRisesBeforeTheFirstEntryIsWritten() {
+    RecordingDatabase database = new RecordingDatabase();
+    RowStateStore.format(database, RandomSlots.CLUSTER, RandomSlots.INITIAL);
+    RowStateStore store = new RowStateStore(database, StateMemory.SMALL);
+    List<Command> slot =
+        List.of(
+            new Command.Configure(new SettingsChange.RaiseLevel(FeatureLevel.V0_10)),
+            Commands.submit(new Operation.Put(key(0), Value.of(""), true, new Tenure.Limited(9))));
+    store.write(StateMachine.open(store).apply(1, Commands.entryHash(1), slot).changes());
+    long _ = store.flush();
+
+    int kept = 0;
+    while (ExpiryRows.first(database.afterCrash(kept + 1), Expiry.FIRST, 1).isEmpty()) {
+      kept++;
+    }
+    MemoryDatabase left = database.afterCrash(kept);
+    assertThat(MetaBytes.format(StateDirectory.required(left, MetaBytes.OWNER_ROW))).isEqualTo(13);
+
+    RowStateStore restarted = new RowStateStore(left, StateMemory.SMALL);
+    restarted.write(StateMachine.open(restarted).apply(1, Commands.entryHash(1), slot).changes());
+    long _ = restarted.flush();
+    assertThat(restarted.head()).isEqualTo(store.head());
+    assertThat(restarted.latest(key(0))).isEqualTo(store.latest(key(0)));
   }
 
   private static void change(RocksDatabase database, int count, boolean isAdded) {
