@@ -61,7 +61,7 @@ final class Checks {
   }
 
   private void requirePrompt(String claim, long waited) {
-    long limit = SECOND + scene.largest() + 2 * scene.hardware().latency();
+    long limit = SECOND + scene.longestSlot() + 2 * scene.hardware().latency();
     if (waited >= limit) {
       throw new Violation(claim, "the limit is %d ms".formatted(limit / MILLISECOND));
     }

@@ -8,6 +8,7 @@ import dev.ordinal.consensus.quorum.Configuration;
 import dev.ordinal.server.backlog.Work;
 import dev.ordinal.simulation.conditions.Chance;
 import dev.ordinal.simulation.conditions.Conditions;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -43,6 +44,12 @@ record Hardware(
         chance.pick(10, 20, 50));
   }
 
+  /** The same, with a leader that gets only a tenth of the processor time of its followers. */
+  Hardware withThrottledLeader() {
+    List<Integer> quick = Collections.nCopies(followerPercents.size(), 10);
+    return new Hardware(slowdown, quick, sync, delay, isSteady, byteNanos);
+  }
+
   /** The time of a commit on an idle store: a round trip, and a sync that waits for another. */
   long latency() {
     return 2 * sync + 2 * delay;
@@ -53,7 +60,7 @@ record Hardware(
    * over a long link that is slower than a load of large values.
    */
   boolean keepsUp(int node) {
-    return followerPercents.get(node - 1) == 100 || delay < 10 * MILLISECOND;
+    return followerPercents.get(node - 1) <= 100 || delay < 10 * MILLISECOND;
   }
 
   /** The least time between two such proposals that the slowest replica and its disk allow. */
@@ -61,7 +68,7 @@ record Hardware(
     Quota slot = Settings.DEFAULT.batch();
     long inOneSlot = Math.min(slot.countMax() / work.commands(), slot.bytesMax() / work.bytes());
     long disk = (isSteady ? sync : sync / 2) / Math.max(1, inOneSlot) + work.bytes() * byteNanos;
-    int percent = followerPercents.stream().max(Integer::compare).orElseThrow();
+    int percent = Math.max(100, Collections.max(followerPercents));
     return Math.max(cost * percent / 100, disk);
   }
 

@@ -15,9 +15,6 @@ final class Ledger {
   private static final String ORDER = "a sender's proposals keep their order";
   private static final String AWAITED = "only what is awaited is proposed";
 
-  /** The journal's budget for a slot is about this part of the largest deletion. */
-  private static final int SLOT_BUDGET_DIVISOR = 4;
-
   private final long slotBudget;
   private final Map<Long, Proposal> proposals = new HashMap<>();
   private final Set<Long> open = new HashSet<>();
@@ -25,7 +22,7 @@ final class Ledger {
   private final Map<Sender, Long> lastApplied = new HashMap<>();
 
   Ledger(Scene scene) {
-    this.slotBudget = scene.largest() / SLOT_BUDGET_DIVISOR;
+    this.slotBudget = scene.slotBudget();
   }
 
   boolean isSettled() {

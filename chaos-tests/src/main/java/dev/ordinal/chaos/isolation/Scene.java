@@ -35,7 +35,9 @@ final class Scene {
   Scene(long seed, Chance chance) {
     this.kind = List.of(Kind.values()).get(Math.floorMod(seed, Kind.values().length));
     this.chance = chance;
-    this.hardware = Hardware.draw(chance);
+    Hardware drawn = Hardware.draw(chance);
+    long round = Math.floorDiv(seed, Kind.values().length);
+    this.hardware = Math.floorMod(round, 4) == 3 ? drawn.withThrottledLeader() : drawn;
     this.habits = drawHabits();
   }
 
@@ -57,6 +59,16 @@ final class Scene {
         .mapToLong(habit -> habit.cost() + habit.shape().work().bytes() * hardware.byteNanos())
         .max()
         .orElseThrow();
+  }
+
+  /** The journal's budget for the deletions of a slot, which is a quarter of the largest one. */
+  long slotBudget() {
+    return largest() / 4;
+  }
+
+  /** The largest transaction, and the smaller deletions that may come before it in its slot. */
+  long longestSlot() {
+    return largest() + (habits.stream().anyMatch(Habit::varies) ? slotBudget() : 0);
   }
 
   /** Whether other work can end up behind a deletion that takes far longer than its estimate. */

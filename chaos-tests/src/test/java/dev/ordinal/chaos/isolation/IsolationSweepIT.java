@@ -22,7 +22,7 @@ class IsolationSweepIT {
 
   /** One seed for each kind of scene. */
   @ParameterizedTest
-  @ValueSource(longs = {24, 31, 8, 9, 4, 11})
+  @ValueSource(longs = {24, 31, 8, 21, 4, 11})
   void aLightClientIsIsolatedFromEachKindOfNeighbour(long seed) {
     check(seed);
   }
