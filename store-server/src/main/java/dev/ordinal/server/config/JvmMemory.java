@@ -30,7 +30,8 @@ public record JvmMemory(long heapBytes, long directBytes, long machineBytes) {
   }
 
   /**
-   * Chooses the memory of a replica. Throws {@link ConfigRefused} if the JVM or the machine is far too small.
+   * Chooses the memory of a replica. Throws {@link ConfigRefused} if the JVM or the machine is far
+   * too small.
    *
    * @param profile its memory is the least
    * @param askedMib what the operator asked for, or null
