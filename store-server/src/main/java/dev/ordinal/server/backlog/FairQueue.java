@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * up in the lanes of all its flows.
  */
 final class FairQueue {
+  /** Among flows whose sizes differ by less, the latest entry goes and not one near its turn. */
+  private static final int SAME_BYTES = 4 << 10;
+
   private static final int RESTING_MAX = 4_096;
 
   private static final Comparator<Share> BY_SERVED =
@@ -167,8 +170,10 @@ final class FairQueue {
     Flow largest =
         waitingFlows().stream()
             .max(
-                Comparator.comparingLong(flow ->
-                    (byBytes ? flow.waitingBytes : flow.waitingCommands) * flow.share.activeFlows))
+                Comparator.<Flow>comparingLong(flow ->
+                        (byBytes ? flow.waitingBytes / SAME_BYTES : flow.waitingCommands)
+                            * flow.share.activeFlows)
+                    .thenComparingLong(flow -> flow.waiting.getLast().arrivedNanos))
             .orElseThrow();
     if (largest.waiting.getLast().work().commands() == commands) {
       return null;

@@ -470,9 +470,19 @@ public final class Errors {
   }
 
   private static RetryInfo retryInfo() {
+    return retryInfo(RETRY_AFTER_MILLIS);
+  }
+
+  /** {@code millis} is less than a second. */
+  static RetryInfo retryInfo(long millis) {
     return RetryInfo.newBuilder()
-        .setRetryDelay(Duration.newBuilder().setNanos((int) RETRY_AFTER_MILLIS * 1_000_000))
+        .setRetryDelay(Duration.newBuilder().setNanos((int) millis * 1_000_000))
         .build();
+  }
+
+  /** Receiving a large request again adds to an overload, so its pause is longer. */
+  public static long retryAfterMillis(int bytes) {
+    return RETRY_AFTER_MILLIS + Math.min(bytes / 2048, 900);
   }
 
   private static RequestFailure error(ErrorReason reason, String message, Message... details) {

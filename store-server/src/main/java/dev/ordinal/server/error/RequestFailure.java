@@ -39,6 +39,17 @@ public final class RequestFailure extends RuntimeException {
     return String.valueOf(super.getMessage());
   }
 
+  /** The same for a request of {@code bytes}, see {@link Errors#retryAfterMillis}. */
+  public RequestFailure ofSize(int bytes) {
+    if (reason != ErrorReason.OVERLOADED) {
+      return this;
+    }
+    RetryInfo later = Errors.retryInfo(Errors.retryAfterMillis(bytes));
+    List<Message> adapted =
+        details.stream().map(each -> each instanceof RetryInfo ? later : each).toList();
+    return new RequestFailure(reason, getMessage(), adapted);
+  }
+
   /** Whether the client can send the same request again soon. */
   public boolean isRetryable() {
     return details.stream().anyMatch(RetryInfo.class::isInstance);

@@ -178,6 +178,16 @@ class BacklogTest implements Backlog.Output {
   }
 
   @Test
+  void amongEqualSendersAFullQueueRefusesTheLatest() {
+    for (int sender = 0; sender < 20; sender++) {
+      offer(new Sender("", sender), new Work(1, (2 << 20) + 20 - sender, 8 * MILLI, false), 1);
+      now++;
+    }
+    assertThat(dropped).isNotEmpty();
+    assertThat(dropped.keySet()).allMatch(ticket -> ticket >= 20 - dropped.size());
+  }
+
+  @Test
   void bulkWorkWaitsForALaggingQuorumButALightClientDoesNot() {
     offer(GREEDY, BULK, 100);
     for (int step = 0; step < 30; step++) {

@@ -45,7 +45,7 @@ public final class UnaryCommit implements ServerCalls.UnaryMethod<byte[], Commit
   @Override
   public void invoke(byte[] request, StreamObserver<CommitReply> reply) {
     long began = System.nanoTime();
-    Call call = new Call(reply);
+    Call call = new Call(reply, request.length);
     try {
       Payload transaction = CommitFrames.ofRequest(request);
       counts.spent(CommitCounters.Stage.RECEIVE, began);
@@ -59,9 +59,11 @@ public final class UnaryCommit implements ServerCalls.UnaryMethod<byte[], Commit
     private final StreamObserver<CommitReply> reply;
     private final @Nullable AuthorizedCall caller = CurrentCall.caller();
     private final Waiter waiter = CurrentCall.waiter(Context.current());
+    private final int bytes;
     private Origin origin = Origin.NONE;
 
-    Call(StreamObserver<CommitReply> reply) {
+    Call(StreamObserver<CommitReply> reply, int bytes) {
+      this.bytes = bytes;
       this.reply = Replies.ignoringCancellation(reply);
     }
 
@@ -105,7 +107,7 @@ public final class UnaryCommit implements ServerCalls.UnaryMethod<byte[], Commit
     }
 
     void fail(RequestFailure failure) {
-      reply.onError(Replies.toGrpc(failure));
+      reply.onError(Replies.toGrpc(failure.ofSize(bytes)));
     }
   }
 }
