@@ -93,7 +93,7 @@ public final class Backlog {
       Entry entry = window.decided(ticket);
       if (entry != null && entry.timesLatency && !isTimed) {
         isTimed = true;
-        costs.timed(nowNanos - entry.proposedNanos, nowNanos);
+        costs.timed(nowNanos - entry.proposedNanos, entry.isBare, nowNanos);
       }
     }
     advance(nowNanos);

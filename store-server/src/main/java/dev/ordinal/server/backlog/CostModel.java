@@ -36,6 +36,7 @@ final class CostModel {
 
   private long latencyNanos;
   private long lastLatencyNanos;
+  private long bareLatencyNanos;
   private long latencyTimedNanos;
   private long lastAppliedNanos;
 
@@ -63,10 +64,15 @@ final class CostModel {
     return windowNanos() - BACKLOG_NANOS / 2;
   }
 
-  /** A decision took {@code nanos}. A single slow one, as after a pause, changes nothing. */
-  void timed(long nanos, long nowNanos) {
-    latencyNanos = Math.min(nanos, lastLatencyNanos);
-    lastLatencyNanos = nanos;
+  /**
+   * A decision took {@code nanos}. A single slow one, as after a pause, changes nothing. Unless it
+   * {@code isBare}, most of it may be the work of moving bytes, which must not widen the window.
+   */
+  void timed(long nanos, boolean isBare, long nowNanos) {
+    long sample = isBare ? nanos : Math.clamp(bareLatencyNanos, nanos / 4, nanos);
+    latencyNanos = Math.min(sample, lastLatencyNanos);
+    lastLatencyNanos = sample;
+    bareLatencyNanos = isBare ? latencyNanos : bareLatencyNanos;
     latencyTimedNanos = nowNanos;
   }
 

@@ -14,8 +14,11 @@ final class Entry {
 
   long proposedNanos;
 
-  /** Whether so little was in flight before it that its decision shows the bare latency. */
+  /** Whether so little was in flight before it that its decision shows the latency. */
   boolean timesLatency;
+
+  /** Whether so few bytes were in flight with it that they add nothing to that latency. */
+  boolean isBare;
 
   boolean isDecided;
 

@@ -101,9 +101,8 @@ final class Window {
       longEndNanos = nowNanos + longNanosLeft(nowNanos) + entry.estimateNanos;
     }
     entry.proposedNanos = nowNanos;
-    entry.timesLatency =
-        ordinary.count + lengthy.count <= 1
-            || light.bytes + ordinary.bytes + lengthy.bytes <= FEW_BYTES;
+    entry.isBare = light.bytes + ordinary.bytes + lengthy.bytes + entry.work().bytes() <= FEW_BYTES;
+    entry.timesLatency = entry.isBare || ordinary.count + lengthy.count <= 1;
     flying.put(entry.request.proposed().ticket(), entry);
     Load load = load(entry.lane);
     load.count++;

@@ -5,6 +5,7 @@ import dev.ordinal.common.ListenFailure;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.ClientAuth;
@@ -32,6 +33,12 @@ public final class Listener implements AutoCloseable {
 
   /** The HTTP/2 flow control window of one connection. */
   private static final int WINDOW_BYTES = 1 << 20;
+
+  /**
+   * The reads of a client's socket in one pass of the event loop, of up to 64 KiB each. With
+   * Netty's 16, a few uploads make each pass long, and a commit needs several passes.
+   */
+  private static final int CLIENT_READS_MAX = 1;
 
   private final Server server;
   private final HostPort address;
@@ -110,6 +117,10 @@ public final class Listener implements AutoCloseable {
     }
     if (offer.callers() == Callers.PEERS) {
       builder.intercept(new NodesOnly());
+    } else {
+      builder.withChildOption(
+          ChannelOption.RECVBUF_ALLOCATOR,
+          new AdaptiveRecvByteBufAllocator().maxMessagesPerRead(CLIENT_READS_MAX));
     }
     offer.fitting().accept(builder);
     Server server = builder.build();
