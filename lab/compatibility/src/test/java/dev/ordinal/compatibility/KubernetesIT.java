@@ -22,6 +22,7 @@ class KubernetesIT {
   }
 
   @Test
+  @Tag("long")
   void noNodeIsOverbookedWhileProgramsAreKilled() throws Exception {
     assertThat(webhook("faults")).contains("no node was overbooked");
   }
