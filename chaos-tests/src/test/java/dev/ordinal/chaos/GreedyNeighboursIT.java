@@ -135,9 +135,10 @@ class GreedyNeighboursIT {
     String pids =
         cluster.replicas().stream().map(each -> "" + each.pid()).collect(Collectors.joining(" "));
     String loop =
-        "for _ in $(seq 18000); do kill -STOP %1$s; sleep .075; kill -CONT %1$s; sleep .025; done";
+        "for _ in $(seq 18000); do kill -STOP %1$s; sleep .075; kill -CONT %1$s; sleep .025; done"
+            .formatted(pids);
     try {
-      return new ProcessBuilder("sh", "-ec", loop.formatted(pids)).start();
+      return new ProcessBuilder("sh", "-ec", loop).start();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -64,7 +64,10 @@ class OverloadedClientIT {
 
   /** Deletions of ranges wait for each other, so the queue fills however slowly they arrive. */
   private static Transaction put(String key) {
-    return Transaction.blind().deleteRange(KeyRange.prefix("none/")).put(Key.of(key), Value.of("v")).build();
+    return Transaction.blind()
+        .deleteRange(KeyRange.prefix("none/"))
+        .put(Key.of(key), Value.of("v"))
+        .build();
   }
 
   private ServerSupervisor narrowServer() {

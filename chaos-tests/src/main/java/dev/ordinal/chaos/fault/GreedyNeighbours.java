@@ -75,7 +75,7 @@ public final class GreedyNeighbours {
             return running.get();
           } catch (ExecutionException e) {
             throw new IllegalStateException(
-                "%s, but: %s".formatted(description, e.getCause().getMessage()), e);
+                "%s, but: %s".formatted(description, e.getMessage()), e);
           }
         });
   }

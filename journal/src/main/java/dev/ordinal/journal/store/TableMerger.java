@@ -130,7 +130,7 @@ final class TableMerger implements AutoCloseable {
           requestPurge();
         }
       }
-      for (StateFamily index : cluttered) {
+      for (StateFamily index : List.copyOf(cluttered)) {
         files(index).dropTombstones();
         cluttered.remove(index);
       }

@@ -9,6 +9,8 @@ import java.util.Queue;
 import java.util.SequencedMap;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Shares the time of one event loop among the senders whose transactions it decodes and checks.
@@ -16,6 +18,8 @@ import java.util.function.LongSupplier;
  * consensus. The remaining work takes turns. Confined to its loop.
  */
 final class LoopTurns {
+  private static final Logger LOG = LoggerFactory.getLogger(LoopTurns.class);
+
   static final long SLICE_NANOS = Duration.ofMillis(2).toNanos();
 
   /** So small a job does not wait for other senders. */
@@ -82,7 +86,13 @@ final class LoopTurns {
 
   private boolean timedStep(Job job) {
     long began = clock.getAsLong();
-    boolean isDone = job.step();
+    boolean isDone = true;
+    try {
+      isDone = job.step();
+    } catch (RuntimeException e) {
+      // Its client times out. The turns of all others must go on.
+      LOG.atError().setCause(e).log("failed to take in transactions");
+    }
     spentNanos += clock.getAsLong() - began;
     return isDone;
   }

@@ -137,7 +137,8 @@ public final class TransactionBatch {
   }
 
   private void gather(CheckedCommand checked, PendingCommit commit) {
-    boolean hasSameWaiter = waiting.isEmpty() || waiting.getFirst().waiter() == commit.waiter();
+    boolean hasSameWaiter =
+        waiting.isEmpty() || waiting.getFirst().waiter().equals(commit.waiter());
     if (!proposal.hasRoom(checked.encoded()) || !hasSameWaiter) {
       propose();
       proposal = new SlotProposal();

@@ -6,8 +6,8 @@
  * <ol>
  *   <li><b>Event loop.</b> {@code StreamedCommits} or {@code UnaryCommit} cuts the encoded
  *       transaction out of the request. {@code CommitPipeline} decodes and authorizes it, aborts it
- *       early if it must conflict, and checks the quotas. {@code Admission} hands the encoded
- *       bytes to consensus when it is their turn, which is at once unless the store is saturated.
+ *       early if it must conflict, and checks the quotas. {@code Admission} hands the encoded bytes
+ *       to consensus when it is their turn, which is at once unless the store is saturated.
  *   <li><b>Consensus thread.</b> The leader's {@code Proposer} packs the queued commands into one
  *       log entry, for the next slot (Raft: log index). The entry goes to the followers while the
  *       leader writes it to its own log.

@@ -38,6 +38,7 @@ final class HandshakeEngine {
    * @param taken how many of the received bytes it has used
    * @param answer for the caller; after a failure, the alert
    */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
   record Step(int taken, byte[] answer, State state) {}
 
   /** Where the handshake stands after a step. */
@@ -117,7 +118,7 @@ final class HandshakeEngine {
   private static SSLEngineResult wrap(
       SSLEngine engine, ByteBuffer scratch, ByteArrayOutputStream answer) throws SSLException {
     SSLEngineResult result = engine.wrap(ByteBuffer.allocate(0), scratch.clear());
-    answer.write(scratch.array(), 0, scratch.position());
+    answer.write(scratch.array(), scratch.arrayOffset(), scratch.position());
     return result;
   }
 

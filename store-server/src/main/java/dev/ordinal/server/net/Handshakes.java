@@ -1,12 +1,12 @@
 package dev.ordinal.server.net;
 
+import com.google.common.util.concurrent.AtomicLongMap;
 import java.util.Comparator;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicLongArray;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +21,7 @@ public final class Handshakes {
 
   private final ThreadPoolExecutor threads;
   private final AtomicLong arrivals = new AtomicLong();
-  private final AtomicLongArray ends = new AtomicLongArray(End.values().length);
+  private final AtomicLongMap<End> ends = AtomicLongMap.create();
 
   /** How a handshake ended. */
   public enum End {
@@ -82,7 +82,7 @@ public final class Handshakes {
   }
 
   void count(End end) {
-    ends.incrementAndGet(end.ordinal());
+    ends.incrementAndGet(end);
   }
 
   /** The handshakes that wait for a thread. */
@@ -92,7 +92,7 @@ public final class Handshakes {
 
   /** How many handshakes have ended in this way. */
   public long ended(End end) {
-    return ends.get(end.ordinal());
+    return ends.get(end);
   }
 
   void close() {

@@ -58,6 +58,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients and peers share one event loop here, as they do with consensus on two processors. */
+@SuppressWarnings("NullAway.Init") // each test starts its own listener
 class HandshakesTest {
   private static final CertificateSubject NODE = new CertificateSubject.Node(List.of("127.0.0.1"));
   private static final int HANDSHAKE_RECORD = 0x16;
@@ -288,7 +289,9 @@ class HandshakesTest {
     startWithOwnAuthority();
     call(client(files));
     assertThat(sessions.getFirst().getClass().getName()).contains("OpenSsl");
-    assertThat(CertificateNames.ofClient(CallerCertificate.of(sessions.getFirst()).verified()))
+    assertThat(
+            CertificateNames.ofClient(
+                Objects.requireNonNull(CallerCertificate.of(sessions.getFirst())).verified()))
         .contains("127.0.0.1");
     assertThat(NettyTls.grpcPeer(new TlsCredentials(files)).sessionContext().getClass().getName())
         .contains("OpenSsl");
@@ -341,6 +344,7 @@ class HandshakesTest {
     start(ForeignCertificate.of("CN=node").signedBy(root).write(dir.resolve("node.pem"), root));
     ForeignCertificate alice = ForeignCertificate.of("CN=alice").key(algorithm).signedBy(root);
     call(client(alice.write(dir.resolve("alice.pem"), root)));
-    assertThat(CallerCertificate.of(sessions.getFirst()).verified()).isEqualTo(alice.certificate());
+    assertThat(Objects.requireNonNull(CallerCertificate.of(sessions.getFirst())).verified())
+        .isEqualTo(alice.certificate());
   }
 }

@@ -1,10 +1,9 @@
 package dev.ordinal.testkit.store;
 
-import dev.ordinal.journal.record.Digest;
-import dev.ordinal.journal.state.LeaseBounds;
-import java.util.stream.LongStream;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.journal.record.Digest;
+import dev.ordinal.journal.state.LeaseBounds;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.testkit.loop.EventLoop;
 import dev.ordinal.testkit.loop.SimulatedProcess;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 
 /** A store in a simulation: its clients, and the faults that they can meet. */
 public final class SimulatedStore {

@@ -1,5 +1,6 @@
 package dev.ordinal.bench.faults;
 
+import com.google.errorprone.annotations.FormatMethod;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.function.Function;
@@ -33,6 +34,7 @@ enum Neighbour implements Row {
    *     none
    */
   record Work(String summary, @Nullable Double transactionSeconds) {
+    @FormatMethod
     static Work of(String format, Object... figures) {
       return new Work(String.format(Locale.ROOT, format, figures), null);
     }
