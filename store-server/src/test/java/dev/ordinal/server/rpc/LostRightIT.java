@@ -265,7 +265,7 @@ class LostRightIT {
                   new HostPort("127.0.0.1", 0),
                   Encryption.NONE,
                   List.of(service.bindService()),
-                  _ -> {},
+                  outbound::guard,
                   1_024),
               loops)) {
         ManagedChannel channel = loops.dial(listener.address(), 1_024);

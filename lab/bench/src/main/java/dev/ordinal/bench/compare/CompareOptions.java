@@ -142,11 +142,8 @@ final class CompareOptions {
       names = "--memory",
       paramLabel = "MIB",
       converter = Grammar.LongMebibytes.class,
-      defaultValue = "640",
-      description =
-          "Memory of each replica of Ordinal, as for the verb server, such as 2GiB"
-              + " (default: ${DEFAULT-VALUE}).")
-  private long memory;
+      description = "Memory of each replica of Ordinal, as for the verb server, such as 2GiB.")
+  private @Nullable Long memory;
 
   @Within(min = 1_000, max = 10_000_000)
   @Option(
@@ -412,7 +409,7 @@ final class CompareOptions {
         roundTripMillis);
   }
 
-  private String memoryText() {
-    return memory + "MiB";
+  private @Nullable String memoryText() {
+    return memory == null ? null : memory + "MiB";
   }
 }

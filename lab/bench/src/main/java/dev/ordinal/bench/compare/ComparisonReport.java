@@ -36,7 +36,7 @@ record ComparisonReport(
       int windows,
       int seconds,
       int rowWarmUpSeconds,
-      String memory,
+      @Nullable String memory,
       int roundTripMillis) {}
 
   /** What a system showed after all rows. */

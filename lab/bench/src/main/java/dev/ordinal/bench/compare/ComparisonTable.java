@@ -102,7 +102,7 @@ final class ComparisonTable {
     return "replicas: %d; processors: %d; %,d keys, values of %,d bytes; "
             .formatted(on.replicas(), on.processors(), on.keys(), on.valueBytes())
         + (on.priorCommits() > 0 ? "%,d prior commits; ".formatted(on.priorCommits()) : "")
-        + "memory of Ordinal: %s; ".formatted(on.memory())
+        + (on.memory() == null ? "" : "memory of Ordinal: %s; ".formatted(on.memory()))
         + (on.roundTripMillis() > 0
             ? "round trip between replicas: %d ms; ".formatted(on.roundTripMillis())
             : "")

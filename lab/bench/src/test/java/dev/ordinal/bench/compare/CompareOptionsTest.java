@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordinal.bench.load.Tuning;
 import dev.ordinal.bench.placement.ClusterTrace;
 import dev.ordinal.bench.system.BenchRow;
-import dev.ordinal.bench.system.PeerDelay;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,14 +50,6 @@ class CompareOptionsTest {
   @Test
   void ordinalAloneMayHaveTenMillionKeys() {
     assertThat(options("--systems", "ordinal", "--keys", "10000000").problems(SYSTEMS)).isEmpty();
-  }
-
-  @Test
-  void ordinalHasTheMemoryForAMillionKeysUnlessTheOptionSaysOtherwise() {
-    try (PeerDelay none = new PeerDelay(Duration.ZERO)) {
-      assertThat(options().setup(none, Map.of()).memory()).isEqualTo("640MiB");
-      assertThat(options("--memory", "3g").setup(none, Map.of()).memory()).isEqualTo("3072MiB");
-    }
   }
 
   @Test

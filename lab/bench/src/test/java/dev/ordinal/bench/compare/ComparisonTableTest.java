@@ -16,7 +16,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 class ComparisonTableTest {
   private static final ComparisonReport.Conditions CONDITIONS =
-      new ComparisonReport.Conditions(2, 3, 10_000, 256, 0, 20, 3, 5, 20, "640MiB", 0);
+      new ComparisonReport.Conditions(2, 3, 10_000, 256, 0, 20, 3, 5, 20, null, 0);
 
   @Test
   void aRowNamesEachSystemWithWhatItsServersAndClientsCost() {
