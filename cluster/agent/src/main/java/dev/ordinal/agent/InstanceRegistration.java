@@ -24,9 +24,12 @@ final class InstanceRegistration {
   private static final Logger LOG = LoggerFactory.getLogger(InstanceRegistration.class);
   static final String OPERATION = "RegisterContainerInstance";
 
-  /** Null outside a jar. It is not the {@code agentVersion}, which constraints compare. */
+  /**
+   * Null outside a jar. It is not the {@code agentVersion}, which constraints compare. A package
+   * has the manifest of its first class, and tests in other modules share the agent's package.
+   */
   private static final @Nullable String RELEASE =
-      Agent.class.getPackage().getImplementationVersion();
+      ContainerRuntime.class.getPackage().getImplementationVersion();
 
   /** Longer than a manager of any release keeps the connection of a dead agent. */
   private static final Duration CONTEST_MAX = Duration.ofMinutes(2);
