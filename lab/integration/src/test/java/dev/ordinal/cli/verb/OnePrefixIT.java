@@ -312,6 +312,7 @@ class OnePrefixIT {
     view.reallocate(task, KeyRange.prefix(POOL), demand);
     view.update(task, VALUE);
     view.put(Key.of("app/hint"), VALUE, Tenure.limited(LONG));
+    view.extend(Key.of("app/hint"), LONG);
     view.operation(Operation.delete(Key.of("app/gone")));
     Key spare = Key.of("app/spare");
     view.createPool(spare, Amounts.NONE);
