@@ -5,6 +5,7 @@ import dev.ordinal.consensus.core.ReplicaView;
 import dev.ordinal.consensus.core.RequestAnswer;
 import dev.ordinal.consensus.core.Settings;
 import dev.ordinal.consensus.entry.Payload;
+import dev.ordinal.server.backlog.ApplyTime;
 import dev.ordinal.server.backlog.Backlog;
 import dev.ordinal.server.backlog.Dropped;
 import dev.ordinal.server.backlog.Request;
@@ -72,7 +73,7 @@ final class Leader implements Backlog.Output, Asker {
   }
 
   void applied(List<Long> tickets, long nanos) {
-    backlog.applied(tickets, nanos, time.now());
+    backlog.applied(tickets, ApplyTime.unhindered(nanos), time.now());
     if (time.now() - swept >= Backlog.SWEEP.toNanos()) {
       sweep();
     }

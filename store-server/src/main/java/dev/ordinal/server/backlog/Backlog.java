@@ -99,8 +99,8 @@ public final class Backlog {
     advance(nowNanos);
   }
 
-  /** A slot with these proposals was applied in {@code applyNanos}. */
-  public void applied(List<Long> tickets, long applyNanos, long nowNanos) {
+  /** A slot with these proposals was applied. */
+  public void applied(List<Long> tickets, ApplyTime time, long nowNanos) {
     List<Entry> entries = new ArrayList<>(tickets.size());
     for (long ticket : tickets) {
       Entry entry = window.remove(ticket);
@@ -108,8 +108,7 @@ public final class Backlog {
         entries.add(entry);
       }
     }
-    costs.applied(
-        entries, applyNanos, nowNanos, (entry, nanos) -> queue.settle(entry, nanos, nowNanos));
+    costs.applied(entries, time, nowNanos, (entry, nanos) -> queue.settle(entry, nanos, nowNanos));
     advance(nowNanos);
   }
 

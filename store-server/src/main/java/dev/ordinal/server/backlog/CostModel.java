@@ -34,6 +34,9 @@ final class CostModel {
   /** What an open-ended proposal has lately cost. It rises at once, and falls slowly. */
   private long openEndedNanos = BACKLOG_NANOS;
 
+  /** The part of its time for which applying has lately had a processor. */
+  private double processorShare = 1;
+
   private long latencyNanos;
   private long lastLatencyNanos;
   private long bareLatencyNanos;
@@ -54,9 +57,12 @@ final class CostModel {
     return scaled(work.nanos()) + (work.isOpenEnded() ? openEndedNanos : 0);
   }
 
-  /** The work that a lane may have in flight: the backlog, and enough to hide the latency. */
+  /**
+   * The work that may be in flight: the backlog, and enough to hide the latency. On busy processors
+   * most of the latency is a wait for them, which more work in flight would only lengthen.
+   */
   long windowNanos() {
-    return BACKLOG_NANOS + 2 * latencyNanos;
+    return BACKLOG_NANOS + (long) (2 * latencyNanos * processorShare);
   }
 
   /** The part of a window that may be undecided. */
@@ -79,14 +85,17 @@ final class CostModel {
   /**
    * Divides the time of a slot among its {@code entries}, and passes each part to {@code charge}.
    */
-  void applied(List<Entry> entries, long applyNanos, long nowNanos, ObjLongConsumer<Entry> charge) {
+  void applied(List<Entry> entries, ApplyTime time, long nowNanos, ObjLongConsumer<Entry> charge) {
     long sinceLast = nowNanos - lastAppliedNanos;
     lastAppliedNanos = nowNanos;
     if (entries.isEmpty()) {
       return;
     }
+    double processorNanos = Math.min(time.processorNanos(), time.nanos());
+    processorShare =
+        (processorShare * MEMORY_NANOS + processorNanos) / (MEMORY_NANOS + time.nanos());
     long beyondLatency = nowNanos - entries.getFirst().proposedNanos - 2 * latencyNanos;
-    long busy = Math.max(applyNanos, Math.min(sinceLast, beyondLatency));
+    long busy = Math.max(time.nanos(), Math.min(sinceLast, beyondLatency));
     long nominal = 0;
     int openEnded = 0;
     for (Entry entry : entries) {

@@ -90,6 +90,7 @@ final class FairQueue {
     nominalNanos += sign * work.nanos();
     entry.flow.waitingCommands += sign * work.commands();
     entry.flow.waitingBytes += sign * work.bytes();
+    entry.flow.nominalNanos += sign * work.nanos();
   }
 
   /** The entry that is next in {@code lane}; null if there is none. */
@@ -125,7 +126,7 @@ final class FairQueue {
     Entry entry = flow.waiting.getFirst();
     entry.estimateNanos = costs.estimate(entry.work());
     flow.flying++;
-    flow.flyingNanos += entry.work().nanos();
+    flow.nominalNanos += entry.work().nanos();
     return removeFirst(flow, entry.estimateNanos);
   }
 
@@ -148,7 +149,7 @@ final class FairQueue {
     leaveLines(flow);
     charge(flow, nanos - entry.estimateNanos);
     flow.flying--;
-    flow.flyingNanos -= entry.work().nanos();
+    flow.nominalNanos -= entry.work().nanos();
     flow.progressNanos = nowNanos;
     resume(flow);
   }

@@ -12,10 +12,11 @@ final class Flow {
   int waitingCommands;
   long waitingBytes;
 
-  /** Its proposals in consensus, and their nominal cost. */
+  /** Its proposals in consensus. */
   int flying;
 
-  long flyingNanos;
+  /** The nominal cost of those, and of the waiting ones. */
+  long nominalNanos;
 
   /** The virtual time up to which it has been served. */
   long served;

@@ -1,11 +1,11 @@
 package dev.ordinal.server.backlog;
 
-/** The kinds of proposals. Each has a window of its own, so none can shut out a lighter one. */
+/** The kinds of proposals. Each has some capacity of its own, so none shuts out a lighter one. */
 enum Lane {
   /** Those of {@link Sender#STORE}. It has no limit. */
   URGENT,
 
-  /** A small proposal of a sender that has little in flight, and nothing else waiting. */
+  /** A small proposal of a sender that has little waiting or in flight. */
   LIGHT,
 
   ORDINARY,

@@ -7,10 +7,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The proposals that are in consensus and not yet applied, and the limits of each {@link Lane}. */
 final class Window {
-  /** The nominal cost of a light proposal, and of all that a light sender has in flight. */
-  private static final long LIGHT_NANOS = 200_000;
+  /** The nominal cost of a light proposal, and of all that a light sender has under way. */
+  private static final long LIGHT_NANOS = 50_000;
 
-  private static final long LIGHT_SENDER_NANOS = 1_000_000;
+  private static final long LIGHT_SENDER_NANOS = 500_000;
+
+  /** The work that the light lane may add to a full window. */
+  private static final long LIGHT_EXTRA_NANOS = Duration.ofMillis(25).toNanos();
 
   /** Two ordinary proposals may always be in flight, so each must be short. */
   private static final long ORDINARY_NANOS_MAX = Duration.ofMillis(200).toNanos();
@@ -55,7 +58,7 @@ final class Window {
       return Lane.LONG;
     }
     if (work.nanos() <= LIGHT_NANOS) {
-      boolean isLight = flow.waiting.size() == 1 && flow.flyingNanos <= LIGHT_SENDER_NANOS;
+      boolean isLight = flow.nominalNanos <= LIGHT_SENDER_NANOS;
       return isLight ? Lane.LIGHT : Lane.ORDINARY;
     }
     boolean isLong = costs.estimate(work) > ORDINARY_NANOS_MAX + costs.windowNanos();
@@ -68,12 +71,12 @@ final class Window {
    */
   boolean isOpen(Lane lane) {
     Load load = load(lane);
-    long window = costs.windowNanos();
-    boolean fits = costs.scaled(load.nanos) < window;
+    boolean fits = costs.scaled(light.nanos + ordinary.nanos) < costs.windowNanos();
     boolean takesBulk = ordinary.bytes + lengthy.bytes < BULK_BYTES_MAX;
     return switch (lane) {
       case URGENT -> true;
-      case LIGHT -> fits && load.bytes < LIGHT_BYTES_MAX;
+      case LIGHT ->
+          (fits || costs.scaled(load.nanos) < LIGHT_EXTRA_NANOS) && load.bytes < LIGHT_BYTES_MAX;
       case ORDINARY ->
           takesBulk
               && (load.count < 2

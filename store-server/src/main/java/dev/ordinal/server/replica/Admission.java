@@ -7,6 +7,7 @@ import dev.ordinal.consensus.core.RequestAnswer;
 import dev.ordinal.consensus.driver.Answers;
 import dev.ordinal.consensus.driver.ReplicaDriver;
 import dev.ordinal.consensus.quorum.Configuration;
+import dev.ordinal.server.backlog.ApplyTime;
 import dev.ordinal.server.backlog.Backlog;
 import dev.ordinal.server.backlog.Dropped;
 import dev.ordinal.server.backlog.Request;
@@ -88,9 +89,9 @@ public final class Admission {
     step(now -> backlog.decided(tickets, now));
   }
 
-  void applied(List<Long> tickets, long applyNanos) {
+  void applied(List<Long> tickets, ApplyTime time) {
     step(now -> {
-      backlog.applied(tickets, applyNanos, now);
+      backlog.applied(tickets, time, now);
       if (now - sweptNanos >= Backlog.SWEEP.toNanos()) {
         sweep(now);
       }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 class BacklogTest implements Backlog.Output {
   private static final long MILLI = 1_000_000;
   private static final Work PUT = new Work(1, 100, 4_000, false);
+  private static final Work SMALL = new Work(1, 1_000, MILLI / 20, false);
   private static final Work BULK = new Work(1, 50_000, 5 * MILLI, false);
   private static final Work DELETION = new Work(1, 40, 3_000, true);
   private static final Sender GREEDY = new Sender("", 1);
@@ -33,6 +34,7 @@ class BacklogTest implements Backlog.Output {
   private final Set<Long> abandoned = new HashSet<>();
   private long now;
   private long slots;
+  private double processorShare = 1;
 
   @Test
   void aLightClientOvertakesABulkLoadWhoseOrderIsKept() {
@@ -78,14 +80,13 @@ class BacklogTest implements Backlog.Output {
     for (int step = 0; step < 30; step++) {
       applyBeside(0, 0);
     }
-    Work light = new Work(1, 1_000, MILLI / 10, false);
-    LongStream.range(10, 500).forEach(each -> offer(new Sender("", each), light, 1));
+    LongStream.range(10, 500).forEach(each -> offer(new Sender("", each), SMALL, 1));
     int before = applied.size();
     while (!log.isEmpty()) {
       apply(1, 1);
     }
 
-    assertThat(applied.size() - before).isBetween(1, 50);
+    assertThat(applied.size() - before).isBetween(1, 100);
   }
 
   @Test
@@ -136,6 +137,37 @@ class BacklogTest implements Backlog.Output {
     }
     offer(GREEDY, new Work(1, 1_000, MILLI, false), 80);
     assertThat(backlog.waitingCommands()).isZero();
+  }
+
+  @Test
+  void theWindowDoesNotGrowWithAWaitForBusyProcessors() {
+    processorShare = 0.1;
+    for (int round = 0; round < 20; round++) {
+      offer(PROBE, BULK, 1);
+      now += 300 * MILLI;
+      apply(1, 100);
+    }
+    offer(GREEDY, new Work(1, 1_000, MILLI, false), 80);
+    assertThat(log).as("transactions of 20 ms each").hasSizeBetween(2, 6);
+  }
+
+  @Test
+  void aLightClientWhosePutsHavePiledUpStaysLight() {
+    LongStream.range(10, 200).forEach(each -> offer(new Sender("", each), SMALL, 1));
+    offer(GREEDY, BULK, 100);
+    List<Long> puts = offer(PROBE, PUT, 20);
+    int ahead = log.size();
+    apply(ahead, 0);
+    assertThat(log).containsAll(puts.stream().map(List::of).toList());
+  }
+
+  @Test
+  void lightAndOrdinaryWorkShareOneWindow() {
+    offer(GREEDY, new Work(1, 1_000, MILLI / 2, false), 100);
+    int ordinary = log.size();
+    LongStream.range(10, 500).forEach(each -> offer(new Sender("", each), SMALL, 1));
+    double millis = ordinary * 5 + (log.size() - ordinary) * 0.5;
+    assertThat(millis).isLessThanOrEqualTo(80);
   }
 
   @Test
@@ -230,7 +262,8 @@ class BacklogTest implements Backlog.Output {
       now += millisEach * MILLI;
       slots++;
       applied.addAll(slot);
-      backlog.applied(slot, millisEach * MILLI, now);
+      long nanos = millisEach * MILLI;
+      backlog.applied(slot, new ApplyTime(nanos, (long) (nanos * processorShare)), now);
     }
   }
 
