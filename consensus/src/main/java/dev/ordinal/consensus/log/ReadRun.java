@@ -20,7 +20,7 @@ final class ReadRun {
     this.payloadBytesMax = payloadBytesMax;
   }
 
-  /** Returns false, without adding the entry, if the size limit is reached. */
+  /** Adds the entry unless it exceeds the size limit. Returns whether a further one may fit. */
   boolean add(LoggedEntry logged) {
     if (logged.slot() != slot + 1) {
       throw new LogFailure(
@@ -43,7 +43,7 @@ final class ReadRun {
     slot = logged.slot();
     hash = expected;
     entries.add(logged);
-    return true;
+    return payloadBytes <= payloadBytesMax;
   }
 
   /** The last slot read, or the one before the first. */
