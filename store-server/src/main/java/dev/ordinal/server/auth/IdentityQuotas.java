@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * callers have one share together.
  */
 public final class IdentityQuotas {
+  /** Such a transaction may exceed the share of bytes by a quarter, so a bulk load lets it pass. */
+  private static final long SMALL_TRANSACTION_BYTES = 4 << 10;
+
   /** The resources, and how much of each one identity may hold at a time. */
   public enum Kind {
     CONNECTIONS("connections", 1_024),
@@ -254,7 +257,8 @@ public final class IdentityQuotas {
             Errors.shareExhausted(
                 who.name(), share(who, kind), has, more, kind.endsWithItsCaller()));
       }
-      if (more > 0 && kind.in(holding) + taken.get(kind) + more > most) {
+      boolean isSmall = kind == Kind.TRANSACTION_BYTES && more <= SMALL_TRANSACTION_BYTES;
+      if (more > 0 && kind.in(holding) + taken.get(kind) + more > most + (isSmall ? most / 4 : 0)) {
         busy = kind;
       }
     }

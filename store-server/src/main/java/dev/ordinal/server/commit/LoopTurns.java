@@ -26,7 +26,8 @@ final class LoopTurns {
   static final int SMALL_BYTES = 1 << 10;
 
   /**
-   * Beyond this, a sender that waits beside others gets no more jobs. Beyond twice this, none does.
+   * Beyond this, a sender that waits beside others gets no more jobs. Beyond twice this, none does,
+   * except a second sender, which the first could otherwise shut out.
    */
   static final long BYTES_MAX = 4 << 20;
 
@@ -71,7 +72,8 @@ final class LoopTurns {
         return;
       }
     }
-    if (waitingBytes < (own == null || turns.size() == 1 ? 2 * BYTES_MAX : BYTES_MAX)) {
+    boolean isSecond = own == null && turns.size() == 1;
+    if (isSecond || waitingBytes < (own == null || turns.size() == 1 ? 2 * BYTES_MAX : BYTES_MAX)) {
       keep(job);
     } else {
       job.refuse(waitingBytes);

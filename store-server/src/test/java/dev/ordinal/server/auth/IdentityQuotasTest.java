@@ -41,6 +41,9 @@ class IdentityQuotasTest {
     RequestFailure refused =
         catchThrowableOfType(RequestFailure.class, () -> quotas.reserve(Principal.NOBODY, large));
     assertThat(refused.reason()).isEqualTo(ErrorReason.OVERLOADED);
+    IdentityQuotas.Amounts small =
+        IdentityQuotas.Amounts.of(IdentityQuotas.Kind.TRANSACTION_BYTES, 200);
+    quotas.reserve(Principal.NOBODY, small).release();
     first.release();
     quotas.reserve(Principal.NOBODY, large).release();
     assertThat(quotas.refusedCount(IdentityQuotas.Kind.TRANSACTION_BYTES)).isOne();

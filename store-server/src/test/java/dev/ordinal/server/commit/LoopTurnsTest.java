@@ -49,6 +49,15 @@ class LoopTurnsTest {
     assertThat(events).containsExactly("a", "refused c", "refused e", "a", "b", "d", "f");
   }
 
+  @Test
+  void aLoneSenderThatFillsTheLoopDoesNotShutOutASecond() {
+    add(1, "a", 2 * LoopTurns.BYTES_MAX, 2);
+    add(2, "b", LARGE, 1);
+    add(1, "c", LARGE, 1);
+    finish();
+    assertThat(events).containsExactly("a", "refused c", "a", "b");
+  }
+
   private void finish() {
     while (!afterSockets.isEmpty()) {
       afterSockets.remove().run();
