@@ -73,7 +73,7 @@ final class Leader implements Backlog.Output, Asker {
   }
 
   void applied(List<Long> tickets, long nanos) {
-    backlog.applied(tickets, ApplyTime.unhindered(nanos), time.now());
+    backlog.applied(tickets, new ApplyTime(nanos, nanos), time.now());
     if (time.now() - swept >= Backlog.SWEEP.toNanos()) {
       sweep();
     }

@@ -5,9 +5,4 @@ package dev.ordinal.server.backlog;
  *
  * @param processorNanos the part of {@code nanos} for which the thread had a processor
  */
-public record ApplyTime(long nanos, long processorNanos) {
-  /** The thread had a processor all the time. */
-  public static ApplyTime unhindered(long nanos) {
-    return new ApplyTime(nanos, nanos);
-  }
-}
+public record ApplyTime(long nanos, long processorNanos) {}

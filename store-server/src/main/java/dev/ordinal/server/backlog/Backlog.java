@@ -246,7 +246,9 @@ public final class Backlog {
     }
     Waiter waiter = entry.request.waiter();
     Work work = entry.work();
-    long needed = window.longNanosLeft(nowNanos) + costs.windowNanos() + costs.estimate(work);
+    // The large deletions of other senders say nothing about this one's.
+    long own = costs.scaled(work.nanos()) + (work.isOpenEnded() ? entry.flow.openEndedNanos : 0);
+    long needed = window.longNanosLeft(nowNanos) + costs.windowNanos() + own;
     long half = (waiter.deadlineNanos() - entry.arrivedNanos) / 2;
     // An open-ended proposal may take far longer than its predecessors.
     long wanted = work.isOpenEnded() ? half : Math.min(needed + RESERVE_NANOS, half);

@@ -10,7 +10,7 @@ import java.util.function.ObjLongConsumer;
  * because any number of proposals can wait for it together.
  */
 final class CostModel {
-  /** The work that a new proposal may find ahead of it, in each lane. */
+  /** The work that a new proposal may find ahead of it. */
   private static final long BACKLOG_NANOS = Duration.ofMillis(50).toNanos();
 
   /** How much measured time it takes to halve the weight of all earlier measurements. */

@@ -149,6 +149,7 @@ final class FairQueue {
     leaveLines(flow);
     charge(flow, nanos - entry.estimateNanos);
     flow.flying--;
+    flow.openEndedNanos = entry.work().isOpenEnded() ? nanos : flow.openEndedNanos;
     flow.nominalNanos -= entry.work().nanos();
     flow.progressNanos = nowNanos;
     resume(flow);

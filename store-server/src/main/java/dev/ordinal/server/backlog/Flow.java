@@ -18,6 +18,9 @@ final class Flow {
   /** The nominal cost of those, and of the waiting ones. */
   long nominalNanos;
 
+  /** What its last open-ended proposal has cost. */
+  long openEndedNanos;
+
   /** The virtual time up to which it has been served. */
   long served;
 

@@ -101,6 +101,18 @@ class BacklogTest implements Backlog.Output {
   }
 
   @Test
+  void aSmallDeletionIsNotJudgedByTheLargeOnesOfAnotherSender() {
+    offer(GREEDY, DELETION, 1);
+    apply(1, 40_000);
+    offer(GREEDY, DELETION, 1);
+    now += 1_500 * MILLI;
+    long small = offer(PROBE, DELETION, 1).getFirst();
+    apply(1, 9_000);
+    assertThat(dropped).isEmpty();
+    assertThat(log).containsExactly(List.of(small));
+  }
+
+  @Test
   void sendersShareTheMeasuredTimeAndNotTheNumberOfTransactions() {
     offer(GREEDY, BULK, 100);
     offer(PROBE, BULK, 100);
