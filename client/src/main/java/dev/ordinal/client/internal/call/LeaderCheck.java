@@ -7,15 +7,19 @@ import dev.ordinal.common.Backoff;
 import dev.ordinal.proto.store.v1.StatusReply;
 import dev.ordinal.proto.store.v1.StatusRequest;
 import dev.ordinal.proto.store.v1.StoreGrpc;
+import io.grpc.ConnectivityState;
+import io.grpc.ManagedChannel;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * Asks another replica who leads, while a request waits at the presumed leader. A leader that is
@@ -28,6 +32,14 @@ public final class LeaderCheck {
 
   private static final Duration ANSWER_MAX = Duration.ofSeconds(1);
 
+  /**
+   * A connected replica that takes longer to answer is busy, perhaps with the same question of a
+   * thousand clients. It is left alone for a multiple of that time.
+   */
+  private static final Duration SLOW = Duration.ofMillis(250);
+
+  private static final int REST_FACTOR = 8;
+
   private record Waiting(String address, long sinceNanos) {}
 
   private final ClientLoop loop;
@@ -36,6 +48,9 @@ public final class LeaderCheck {
 
   /** By the action that leaves the replica, oldest first. */
   private final Map<Runnable, Waiting> requests = new LinkedHashMap<>();
+
+  /** The replicas that have yet to answer, or are left alone. */
+  private final Set<String> busy = new HashSet<>();
 
   private boolean isScheduled;
   private int turn;
@@ -90,15 +105,18 @@ public final class LeaderCheck {
   }
 
   private void ask(String suspect) {
-    List<String> others = replicas.othersThan(suspect);
+    List<String> others =
+        replicas.othersThan(suspect).stream().filter(each -> !busy.contains(each)).toList();
     if (!others.isEmpty()) {
       turn = (turn + 1) % others.size();
+      String asked = others.get(turn);
+      busy.add(asked);
+      ManagedChannel channel = replicas.channel(asked);
+      boolean isConnected = channel.getState(false) == ConnectivityState.READY;
       ClientCalls.asyncUnaryCall(
-          replicas
-              .channel(others.get(turn))
-              .newCall(StoreGrpc.getStatusMethod(), loop.deadline(ANSWER_MAX)),
+          channel.newCall(StoreGrpc.getStatusMethod(), loop.deadline(ANSWER_MAX)),
           StatusRequest.getDefaultInstance(),
-          new Answer(suspect));
+          new Answer(suspect, asked, isConnected));
     }
   }
 
@@ -138,9 +156,14 @@ public final class LeaderCheck {
 
   private final class Answer implements StreamObserver<StatusReply> {
     private final String suspect;
+    private final String asked;
+    private final boolean wasConnected;
+    private final long askedNanos = loop.nanoTime();
 
-    Answer(String suspect) {
+    Answer(String suspect, String asked, boolean wasConnected) {
+      this.wasConnected = wasConnected;
       this.suspect = suspect;
+      this.asked = asked;
     }
 
     @Override
@@ -150,10 +173,21 @@ public final class LeaderCheck {
 
     @Override
     public void onError(Throwable error) {
-      // The next check asks another replica.
+      loop.run(this::ended);
     }
 
     @Override
-    public void onCompleted() {}
+    public void onCompleted() {
+      loop.run(this::ended);
+    }
+
+    private void ended() {
+      long took = loop.nanoTime() - askedNanos;
+      if (!wasConnected || took < SLOW.toNanos()) {
+        busy.remove(asked);
+      } else {
+        loop.after(Duration.ofNanos(REST_FACTOR * took), () -> busy.remove(asked));
+      }
+    }
   }
 }

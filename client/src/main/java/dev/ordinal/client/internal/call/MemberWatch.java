@@ -24,11 +24,17 @@ public final class MemberWatch {
   private static final Duration PERIOD_MAX =
       Duration.ofSeconds(Math.max(PERIOD.toSeconds(), Long.getLong("ordinal.members.seconds", 0)));
 
+  /** A slow answer delays the next question, so that many clients do not keep a leader busy. */
+  private static final int REST_FACTOR = 40;
+
+  private static final long REST_NANOS_MAX = Duration.ofSeconds(10).toNanos();
+
   private final ClientLoop loop;
   private final Replicas replicas;
   private final Calls calls;
   private List<String> members = List.of();
   private Duration period = PERIOD;
+  private long askedNanos;
 
   public MemberWatch(ClientLoop loop, Replicas replicas, Calls calls) {
     this.loop = loop;
@@ -41,6 +47,7 @@ public final class MemberWatch {
   }
 
   private void ask() {
+    askedNanos = loop.nanoTime();
     var _ =
         calls
             .call(
@@ -52,7 +59,9 @@ public final class MemberWatch {
   private void answered(@Nullable StatusReply reply) {
     boolean isSame = reply != null && addresses(reply).equals(members);
     period = isSame ? Collections.min(List.of(PERIOD_MAX, period.plus(PERIOD))) : PERIOD;
-    start();
+    boolean hasChanged = reply != null && !isSame && !members.isEmpty();
+    long rest = Math.min(REST_FACTOR * (loop.nanoTime() - askedNanos), REST_NANOS_MAX);
+    loop.after(hasChanged || rest < period.toNanos() ? period : Duration.ofNanos(rest), this::ask);
     if (reply != null) {
       members = addresses(reply);
       replicas.learn(members);

@@ -39,7 +39,7 @@ public final class NettyTransport implements Transport {
   public NettyTransport() {
     GrpcProviders.registerMissing();
     OneThread thread = new OneThread("ordinal-client");
-    this.group = TimerEventLoop.group(1, thread);
+    this.group = new TimerEventLoop.Group(1, thread);
     this.loop = new OnThread(thread, group.next(), this::shutDownLoop);
   }
 
