@@ -23,13 +23,15 @@ public final class TimerEventLoop extends SingleThreadIoEventLoop {
   }
 
   /** A group of such loops, with the JDK's selectors. */
-  public static IoEventLoopGroup group(int loops, ThreadFactory threads) {
-    return new MultiThreadIoEventLoopGroup(loops, threads, NioIoHandler.newFactory()) {
-      @Override
-      protected IoEventLoop newChild(Executor thread, IoHandlerFactory sockets, Object... more) {
-        return new TimerEventLoop(this, thread, sockets);
-      }
-    };
+  public static class Group extends MultiThreadIoEventLoopGroup {
+    public Group(int loops, ThreadFactory threads) {
+      super(loops, threads, NioIoHandler.newFactory());
+    }
+
+    @Override
+    protected IoEventLoop newChild(Executor thread, IoHandlerFactory sockets, Object... more) {
+      return new TimerEventLoop(this, thread, sockets);
+    }
   }
 
   /**

@@ -56,7 +56,8 @@ public final class HttpListener implements AutoCloseable {
 
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  private final EventLoopGroup loops = TimerEventLoop.group(1, new DefaultThreadFactory("http"));
+  private final EventLoopGroup loops =
+      new TimerEventLoop.Group(1, new DefaultThreadFactory("http"));
   private final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
   private final Channel channel;
 

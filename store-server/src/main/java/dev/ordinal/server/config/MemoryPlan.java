@@ -31,6 +31,9 @@ public record MemoryPlan(long totalMib, long missingMib) {
   /** The transactions that one event loop has yet to check. */
   private static final long UNCHECKED_MIB = 8;
 
+  /** A single event loop gets a second one when it has many clients. */
+  private static final int LOOPS_MIN = 2;
+
   /** The collector's tables take this fraction of the heap. */
   private static final int COLLECTOR_PART = 32;
 
@@ -98,7 +101,7 @@ public record MemoryPlan(long totalMib, long missingMib) {
   /** The most heap of the write buffer, the recent records, and the unchecked transactions. */
   public long bufferBytes(int clientThreads) {
     StateMemory state = state();
-    long others = RECENT_RECORDS_MIB + clientThreads * UNCHECKED_MIB;
+    long others = RECENT_RECORDS_MIB + Math.max(LOOPS_MIN, clientThreads) * UNCHECKED_MIB;
     return state.heapBytes() - state.cacheBytes() + (others << 20);
   }
 

@@ -20,6 +20,7 @@ import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -39,6 +40,7 @@ public final class EventLoops implements AutoCloseable {
   private static final int CONNECT_MILLIS_MAX = 2_000;
 
   private final EventLoopGroup group;
+  private final EventLoopGroup forClients;
   private final @Nullable InetSocketAddress dialFrom;
   private final Encryption encryption;
   private final PlaintextPeers plaintextPeers = new PlaintextPeers();
@@ -64,7 +66,11 @@ public final class EventLoops implements AutoCloseable {
     this.dialledTls = credentials == null ? null : NettyTls.grpcPeer(credentials);
     this.clientHandshakes = new Handshakes("tls-clients", threads);
     this.peerHandshakes = new Handshakes("tls-peers", 1);
-    this.group = TimerEventLoop.group(threads, new DefaultThreadFactory(name, true));
+    this.group = new TimerEventLoop.Group(threads, new DefaultThreadFactory(name, true));
+    this.forClients =
+        threads > 1
+            ? group
+            : new OverflowLoop(group, new DefaultThreadFactory(name + "-overflow", true));
   }
 
   private static InetSocketAddress bindable(HostPort local) {
@@ -81,6 +87,11 @@ public final class EventLoops implements AutoCloseable {
 
   EventLoopGroup group() {
     return group;
+  }
+
+  /** The loops for the connections of {@code callers}. A single loop may also run consensus. */
+  EventLoopGroup groupFor(Listener.Callers callers) {
+    return callers == Listener.Callers.PEERS ? group : forClients;
   }
 
   /** Peers have a thread of their own, so that they never wait behind a storm of clients. */
@@ -197,7 +208,9 @@ public final class EventLoops implements AutoCloseable {
 
   @Override
   public void close() {
-    group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(1, TimeUnit.SECONDS);
+    for (EventLoopGroup each : List.of(forClients, group)) {
+      each.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(1, TimeUnit.SECONDS);
+    }
     clientHandshakes.close();
     peerHandshakes.close();
   }

@@ -101,7 +101,7 @@ public final class Listener implements AutoCloseable {
     NettyServerBuilder builder =
         NettyServerBuilder.forAddress(wanted.socketAddress())
             .bossEventLoopGroup(loops.group())
-            .workerEventLoopGroup(loops.group())
+            .workerEventLoopGroup(loops.groupFor(offer.callers()))
             .channelType(NioServerSocketChannel.class)
             .withChildOption(ChannelOption.ALLOCATOR, Buffers.ALL)
             .flowControlWindow(WINDOW_BYTES)

@@ -10,18 +10,22 @@ import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.ProxySelector;
 import java.net.SocketAddress;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** How replicas dial each other. */
+/** How replicas dial each other, and which loop serves a connection. */
 class EventLoopsTest {
   private static final HostPort NOWHERE = new HostPort("127.0.0.1", 1);
 
@@ -60,6 +64,28 @@ class EventLoopsTest {
     } finally {
       ProxySelector.setDefault(before);
     }
+  }
+
+  @Test
+  void onlyAFewClientsAtATimeShareASingleLoop() throws Exception {
+    try (EventLoops loops = new EventLoops("test", 1)) {
+      EventLoop shared = loops.group().next();
+      List<Channel> clients = new ArrayList<>();
+      while (clients.size() < 3 * OverflowLoop.SHARED_MAX) {
+        clients.add(connection(loops, Listener.Callers.CLIENTS));
+      }
+      assertThat(clients).filteredOn(each -> each.eventLoop().equals(shared)).hasSize(32);
+      assertThat(connection(loops, Listener.Callers.PEERS).eventLoop()).isSameAs(shared);
+      assertThat(connection(loops, Listener.Callers.ETCD).eventLoop()).isNotSameAs(shared);
+
+      clients.getFirst().close().sync();
+      shared.submit(() -> {}).sync();
+      assertThat(connection(loops, Listener.Callers.CLIENTS).eventLoop()).isSameAs(shared);
+    }
+  }
+
+  private static Channel connection(EventLoops loops, Listener.Callers callers) throws Exception {
+    return loops.groupFor(callers).register(new NioSocketChannel()).sync().channel();
   }
 
   @Test
