@@ -20,9 +20,12 @@ class IsolationSweepIT {
     return Mutants.read(IsolationRun.class, "isolation.diff");
   }
 
-  /** One seed for each kind of scene. */
+  /**
+   * One seed for each kind of scene. The others have a slower follower beside long slots, and
+   * latencies that the first decisions understate.
+   */
   @ParameterizedTest
-  @ValueSource(longs = {24, 31, 8, 21, 4, 11})
+  @ValueSource(longs = {24, 31, 8, 21, 4, 11, 17_498, 17_644, 17_647})
   void aLightClientIsIsolatedFromEachKindOfNeighbour(long seed) {
     check(seed);
   }

@@ -123,7 +123,7 @@ public final class Backlog {
 
   /** Refuses what cannot wait any longer, and follows the progress of the followers. */
   public void sweep(Progress progress, long nowNanos) {
-    pace.update(progress, nowNanos);
+    pace.update(progress, !window.hasBulk(), nowNanos);
     for (Flow flow : queue.waitingFlows()) {
       boolean hasNoTurn = flow.flying == 0 && nowNanos - flow.progressNanos >= NO_TURN_NANOS;
       while (!flow.waiting.isEmpty() && !isStillWanted(flow.waiting.getFirst(), nowNanos)) {

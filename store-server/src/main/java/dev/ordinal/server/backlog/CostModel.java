@@ -27,6 +27,9 @@ final class CostModel {
   /** After this, the latency counts as 0. The window then drains, and it can be measured again. */
   private static final long LATENCY_VALID_NANOS = Duration.ofSeconds(15).toNanos();
 
+  /** The latency is measured from few decisions, which may have been quick ones. */
+  private static final long LATENCY_MARGIN_NANOS_MAX = Duration.ofMillis(100).toNanos();
+
   private double measuredNanos = FIRST_SLOWDOWN * BACKLOG_NANOS / 100;
   private double nominalNanos = BACKLOG_NANOS / 100.0;
   private double slowdown = FIRST_SLOWDOWN;
@@ -62,7 +65,12 @@ final class CostModel {
    * most of the latency is a wait for them, which more work in flight would only lengthen.
    */
   long windowNanos() {
-    return BACKLOG_NANOS + (long) (2 * latencyNanos * processorShare);
+    return BACKLOG_NANOS + (long) (hiddenNanos() * processorShare);
+  }
+
+  /** A sync may wait for another, so a decision under load takes twice the latency. */
+  private long hiddenNanos() {
+    return 2 * latencyNanos + Math.min(2 * latencyNanos, LATENCY_MARGIN_NANOS_MAX);
   }
 
   /** The part of a window that may be undecided. */
@@ -94,7 +102,7 @@ final class CostModel {
     double processorNanos = Math.min(time.processorNanos(), time.nanos());
     processorShare =
         (processorShare * MEMORY_NANOS + processorNanos) / (MEMORY_NANOS + time.nanos());
-    long beyondLatency = nowNanos - entries.getFirst().proposedNanos - 2 * latencyNanos;
+    long beyondLatency = nowNanos - entries.getFirst().proposedNanos - hiddenNanos();
     long busy = Math.max(time.nanos(), Math.min(sinceLast, beyondLatency));
     long nominal = 0;
     int openEnded = 0;

@@ -31,9 +31,10 @@ final class FollowerPace {
     return waitsForQuorum || waitsForOthers;
   }
 
-  void update(Backlog.Progress progress, long nowNanos) {
+  /** A wait helps the followers, and so counts, only while the leader {@code isIdle}. */
+  void update(Backlog.Progress progress, boolean isIdle, long nowNanos) {
     long elapsed = marks.isEmpty() ? 0 : nowNanos - marks.getLast().nanos;
-    long spent = waitsForOthers && !waitsForQuorum ? elapsed : 0;
+    long spent = isIdle && waitsForOthers && !waitsForQuorum ? elapsed : 0;
     long credit = creditNanos + elapsed / CREDIT_DIVISOR - spent;
     creditNanos = Math.clamp(credit, -CREDIT_NANOS_MAX, CREDIT_NANOS_MAX);
     marks.addLast(new Mark(progress.own(), nowNanos));

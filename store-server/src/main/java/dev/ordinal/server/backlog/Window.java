@@ -85,6 +85,10 @@ final class Window {
     };
   }
 
+  boolean hasBulk() {
+    return ordinary.count + lengthy.count > 0;
+  }
+
   /** The expected wait for the long proposals in flight. */
   long longNanosLeft(long nowNanos) {
     return lengthy.count == 0 ? 0 : Math.max(0, longEndNanos - nowNanos);
