@@ -39,6 +39,7 @@ public final class LeaderCheck {
   private static final Duration SLOW = Duration.ofMillis(250);
 
   private static final int REST_FACTOR = 8;
+  private static final long REST_NANOS_MAX = Duration.ofSeconds(4).toNanos();
 
   private record Waiting(String address, long sinceNanos) {}
 
@@ -186,7 +187,8 @@ public final class LeaderCheck {
       if (!wasConnected || took < SLOW.toNanos()) {
         busy.remove(asked);
       } else {
-        loop.after(Duration.ofNanos(REST_FACTOR * took), () -> busy.remove(asked));
+        long rest = Math.min(REST_FACTOR * took, REST_NANOS_MAX);
+        loop.after(Duration.ofNanos(rest), () -> busy.remove(asked));
       }
     }
   }

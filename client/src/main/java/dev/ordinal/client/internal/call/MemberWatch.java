@@ -59,9 +59,9 @@ public final class MemberWatch {
   private void answered(@Nullable StatusReply reply) {
     boolean isSame = reply != null && addresses(reply).equals(members);
     period = isSame ? Collections.min(List.of(PERIOD_MAX, period.plus(PERIOD))) : PERIOD;
-    boolean hasChanged = reply != null && !isSame && !members.isEmpty();
+    boolean mayChange = reply == null || (!isSame && !members.isEmpty());
     long rest = Math.min(REST_FACTOR * (loop.nanoTime() - askedNanos), REST_NANOS_MAX);
-    loop.after(hasChanged || rest < period.toNanos() ? period : Duration.ofNanos(rest), this::ask);
+    loop.after(mayChange || rest < period.toNanos() ? period : Duration.ofNanos(rest), this::ask);
     if (reply != null) {
       members = addresses(reply);
       replicas.learn(members);
