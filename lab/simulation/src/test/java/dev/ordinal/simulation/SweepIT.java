@@ -36,6 +36,9 @@ class SweepIT {
     SweepReport report = Sweep.run(Recipe.seeds(SHORT_THROUGH + 1, SEEDS), 1, _ -> {});
     assertThat(report.violations()).as(new SweepText(report, 0).table()).isEmpty();
     assertThat(report.runs()).isEqualTo(SEEDS);
-    assertThat(report.coverage().missing()).isSubsetOf(LastingSweepIT.NO_PROGRESS);
+    // Only a server's stall detector reports Applying. The simulation of greedy clients has one.
+    assertThat(report.coverage().missing())
+        .filteredOn(name -> !name.endsWith(" takes Applying"))
+        .isSubsetOf(LastingSweepIT.NO_PROGRESS);
   }
 }
