@@ -20,7 +20,7 @@ final class RefusalText {
       case Refusal.GuardFailed(Key key) ->
           "a guard on "
               + key.describe()
-              + " does not hold, or the row to change is missing, or has no time to live to extend";
+              + " does not hold, or an update or extension finds no row that it can change";
       case Refusal.CounterGuardFailed(Key key, long shortfall, long present) ->
           counter(key, present) + ", which misses its guard by " + Long.toUnsignedString(shortfall);
       case Refusal.NotACounter(Key key) -> key.describe() + " is not a counter";

@@ -176,7 +176,9 @@ final class Committing {
       case RefusalReason.JournalMoved _ -> "another transaction committed" + by;
       case RefusalReason.OutOfBounds(Key key, long shortfall, long present) ->
           "%s would break its bound by %,d (now %,d)".formatted(key, shortfall, present);
-      case RefusalReason.GuardFailed(Key key) -> "a guard on " + key + " does not hold";
+      case RefusalReason.GuardFailed(Key key) ->
+          "a guard on %s does not hold, or an update or extension finds no row that it can change"
+              .formatted(key);
       case RefusalReason.CounterGuardFailed(Key key, long shortfall, _) ->
           "a guard on %s does not hold (off by %,d)".formatted(key, shortfall);
       case RefusalReason.NotACounter(Key key) ->
